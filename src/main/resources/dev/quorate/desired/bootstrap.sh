@@ -174,6 +174,7 @@ begin_history() {
   write_durably "$data/version-2/acceptedEpoch" <<<"$epoch"
   write_durably "$data/version-2/currentEpoch" <<<"$epoch"
   write_durably "$data/version-2/recoveryEpoch" <<<"$epoch" # the member extension closes all sessions in this epoch
+  # The version of a dynamic configuration is a zxid, whose upper 32 bits are the epoch.
   grep "^server\.$id=" "$membership" | write_durably "$conf/zoo.cfg.dynamic.$(printf '%x' $((epoch << 32)))"
   write_history
   say "server.$id starts as the only member after a recovery or restore; the other members will copy its data"
@@ -233,6 +234,7 @@ has_only_this_member() {
 # member cannot join as an observer, because a leader with a static configuration cannot make it a voter again. Instead it
 # starts with the membership list, as it did with the chart's list, until ZooKeeper has written a dynamic configuration.
 is_adopted_volume() {
+  local recorded_id=$1 foreign=$2
   if [[ ${QUORATE_ADOPTED:-} != true || $recorded_id != "$id" || -n $foreign || -n $(list_versions) ]]; then
     return 1
   fi
@@ -256,9 +258,8 @@ take_up_adopted_volume() {
   mkdir -p "$conf"
   forget_marker
   write_record adopted
-  list=$conf/zoo.cfg.dynamic
-  write_durably "$list" <"$membership"
-  say "server.$id restarts as a member: its volume is from before the adoption; membership list: servers $(servers_of "$list")"
+  write_durably "$conf/zoo.cfg.dynamic" <"$membership"
+  say "server.$id restarts as a member: its volume is from before the adoption; membership list: servers $(servers_of "$conf/zoo.cfg.dynamic")"
 }
 
 # ---- files of another user -------------------------------------------------------------------------------------------
@@ -273,15 +274,15 @@ check_access() {
         refuse_wrong_owner "$item" read
       fi
     done
-    check_writable "$volume/version-2"
+    check_writable "$volume" "$volume/version-2"
     if [[ $volume == "$data" ]]; then
-      check_writable "$conf"
+      check_writable "$volume" "$conf"
     fi
   done
 }
 
 check_writable() {
-  local folder=$1
+  local volume=$1 folder=$2
   if [[ ! -e $folder ]]; then
     folder=$volume
   fi

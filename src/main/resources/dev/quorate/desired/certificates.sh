@@ -49,10 +49,15 @@ copy_certificates() {
 }
 
 poll_certificates() {
+  local was_interrupted=yes
   trap - ERR TERM INT
   while sleep 10; do
     copy_certificates || true
-    log_sessions_at_risk || true
+    if log_sessions_at_risk "$was_interrupted"; then
+      was_interrupted=
+    else
+      was_interrupted=yes
+    fi
   done
 }
 
@@ -72,17 +77,17 @@ list_session_security() {
 # Before members require TLS or stop offering it, the operator needs to know how many sessions that would close. Only the admin
 # server knows, and it is reachable only from this pod, so the operator reads the count from the log. The first count after an
 # interruption is skipped, because clients may not have reconnected yet. CN=quorate is the operator.
+# Fails during an interruption.
 log_sessions_at_risk() {
-  local sessions skip=${was_interrupted-yes}
-  was_interrupted=
+  local was_interrupted=$1 sessions
   if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/count-plaintext") != true ]]; then
     return 0
   fi
   if ! can_load_extension || refuses_plaintext; then
     return 0
   fi
-  sessions=$(list_session_security) || was_interrupted=yes
-  if [[ -n $skip$was_interrupted ]]; then
+  sessions=$(list_session_security) || return 1
+  if [[ -n $was_interrupted ]]; then
     return 0
   fi
   if grep -q '^sslQuorum=false$' "$QUORATE_CONFIG_DIR/zoo.cfg"; then # the last stage before TLS is off

@@ -25,7 +25,7 @@ refuses_plaintext() {
 
 # Prints the client port settings for zoo.cfg. Without a plaintext port, it creates a marker file that the probes check.
 client_port_configuration() {
-  local marker=$QUORATE_RUN_DIR/quorate-tls-alone
+  local list=$1 marker=$QUORATE_RUN_DIR/quorate-tls-alone
   if [[ -e $marker ]]; then
     rm "$marker"
   fi

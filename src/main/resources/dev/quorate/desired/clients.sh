@@ -16,25 +16,25 @@ list_session_addresses() {
 }
 
 count_sessions_by_address() {
-  local address is_complete_response='' entries=()
+  local client is_complete_response='' entries=()
   local -A sessions=()
-  while read -r address; do
-    if [[ $address == complete ]]; then
+  while read -r client; do
+    if [[ $client == complete ]]; then
       is_complete_response=yes
       continue
     fi
-    sessions[$address]=$((${sessions[$address]:-0} + 1))
+    sessions[$client]=$((${sessions[$client]:-0} + 1))
   done < <(list_session_addresses)
   if [[ -z $is_complete_response ]]; then
     return 1
   fi
-  for address in "${!sessions[@]}"; do
-    entries+=("$address=${sessions[$address]}")
+  for client in "${!sessions[@]}"; do
+    entries+=("$client=${sessions[$client]}")
   done
   if ((${#entries[@]} > MAX_ADDRESSES)); then
     entries=("more than $MAX_ADDRESSES")
   fi
-  clients=${entries[*]:-none}
+  printf '%s' "${entries[*]:-none}"
 }
 
 # Logs the clients when they change, and repeats the line periodically for an operator that has just started.
@@ -42,7 +42,7 @@ tell_clients() {
   local clients last_logged=none logged_at=0
   trap - ERR TERM INT
   while sleep 10 && kill -0 $$ 2>/dev/null; do
-    count_sessions_by_address || continue
+    clients=$(count_sessions_by_address) || continue
     if [[ $clients != "$last_logged" ]] || { [[ $clients != none ]] && ((SECONDS - logged_at >= REPEAT_SECONDS)); }; then
       say "sessions by address: $clients"
       last_logged=$clients logged_at=$SECONDS

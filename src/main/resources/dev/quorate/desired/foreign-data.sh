@@ -5,31 +5,35 @@
 
 # The StatefulSet exists by now, so with whenDeleted: Delete, the deletion of the resource would delete the data.
 readonly RECREATE="make sure that spec.storage.retention.whenDeleted is Retain, and recreate the ZookeeperCluster"
-readonly FIRST_OBSERVER_ID=101
 
-# Sets $foreign to the short reason $1, and $foreign_details to the further arguments.
-mark_as_foreign() {
-  foreign=$1
-  foreign_details=${*:2}
+# The find_foreign functions print nothing, or a finding: the short reason $1 on the first line, and then the details.
+print_finding() {
+  printf '%s\n%s' "$1" "${*:2}"
+}
+
+foreign_reason() {
+  printf '%s' "${1%%$'\n'*}"
+}
+
+foreign_details() {
+  printf '%s' "${1#*$'\n'}"
 }
 
 refuse_foreign_data_while_listed() {
+  local foreign=$1
   if [[ -n $foreign ]] && names_me "$membership"; then
-    refuse "$FOREIGN_VOLUME" "$foreign_details"
+    refuse "$FOREIGN_VOLUME" "$(foreign_details "$foreign")"
   fi
 }
 
-check_identity() {
-  local volume found
-  for volume in "${volumes[@]}"; do
-    found=$(first_word "$volume/myid")
-    if [[ -n $found && $found != "$id" ]]; then
-      mark_as_foreign "the volume belongs to another member" \
-        "the volume at $volume belongs to server.$found, but this pod is server.$id. Nothing was changed.$(first_id_advice "$found")" \
-        "Bind the PVC to its original volume or, if this data can be deleted, annotate the pod with zookeeper.quorate.dev/replace=true."
-      refuse_foreign_data_while_listed
-    fi
-  done
+find_foreign_id() {
+  local volume=$1 found
+  found=$(first_word "$volume/myid")
+  if [[ -n $found && $found != "$id" ]]; then
+    print_finding "the volume belongs to another member" \
+      "the volume at $volume belongs to server.$found, but this pod is server.$id. Nothing was changed.$(first_id_advice "$found")" \
+      "Bind the PVC to its original volume or, if this data can be deleted, annotate the pod with zookeeper.quorate.dev/replace=true."
+  fi
 }
 
 # Prints the first server id that would give this pod the id $1, if there is a valid one.
@@ -44,22 +48,18 @@ first_id_advice() {
 }
 
 # Without its transaction logs, ZooKeeper would serve the last snapshot, and report no error.
-check_log_layout() {
+find_foreign_log_layout() {
   local logs_beside_snapshots=("$data"/version-2/log.*)
   if ((${#logs_beside_snapshots[@]} > 0)); then
     if [[ $log != "$data" ]]; then
-      mark_as_foreign "the data was written without a log volume" \
+      print_finding "the data was written without a log volume" \
         "the volume at $data has its transaction logs beside its snapshots, but this pod has a log volume. Nothing was changed." \
         "To use the data, $RECREATE without spec.storage.log."
     fi
   elif [[ $log == "$data" ]] && has_snapshot "$data" && last_start_had_log_volume; then
-    mark_as_foreign "the data was written with a log volume" \
+    print_finding "the data was written with a log volume" \
       "the volume at $data has its transaction logs on a log volume, which this pod does not have. Nothing was changed." \
       "To use the data, $RECREATE with spec.storage.log."
-  fi
-  # An observer's own data is only a copy, which it can fetch again without leaving the ensemble.
-  if ((id < FIRST_OBSERVER_ID)); then
-    refuse_foreign_data_while_listed
   fi
 }
 
@@ -78,17 +78,16 @@ last_setting() {
 
 # A volume that was copied from another ensemble would make this member connect to the members of that ensemble. $1 is the
 # volume's dynamic configuration.
-check_own_name_on_volume() {
+find_foreign_name() {
   local name
   name=$(sed -n "s/^server\.$id=\([^:]*\):.*/\1/p" "$1")
   if [[ -z $name || $name == "$own_name" || (${QUORATE_ADOPTED:-} == true && $name == *.* && $own_name == "$name".*) ]]; then
     return
   fi
-  mark_as_foreign "the volume comes from another cluster" \
+  print_finding "the volume comes from another cluster" \
     "the volume at $data comes from another cluster: in ${1##*/}, server.$id is not $own_name. Nothing was changed." \
     "If you added or removed spec.adopt, $RECREATE as it was." \
     "To discard the data and join empty, delete the PVC; to import the data, copy it from its source with a ZooKeeper client."
-  refuse_foreign_data_while_listed
 }
 
 # Succeeds if a voter of the membership list serves, which it does only as a part of a quorum.
@@ -104,7 +103,8 @@ quorum_serves() {
 }
 
 keep_foreign_data_without_quorum() {
+  local foreign=$1
   if [[ -n $foreign ]] && ! quorum_serves; then
-    refuse "$FOREIGN_VOLUME" "$foreign_details The member keeps this data while no quorum serves."
+    refuse "$FOREIGN_VOLUME" "$(foreign_details "$foreign") The member keeps this data while no quorum serves."
   fi
 }

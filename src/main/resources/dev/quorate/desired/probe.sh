@@ -11,8 +11,9 @@ fail() {
   exit 1
 }
 
+# Passes the response to the function $2. Capturing it instead would cost a process for each check.
 send_four_letter_word() {
-  local host=${POD_IP:-$POD_NAME.$QUORATE_DOMAIN} line
+  local host=${POD_IP:-$POD_NAME.$QUORATE_DOMAIN} line answer
   { exec 3<>"/dev/tcp/$host/$QUORATE_CLIENT_PORT"; } 2>/dev/null || fail "not $check: nothing listens on $host port $QUORATE_CLIENT_PORT"
   printf '%s' "$1" >&3
   line=
@@ -21,6 +22,24 @@ send_four_letter_word() {
   while IFS= read -r -t "$TIMEOUT_SECONDS" -u 3 line || [[ -n $line ]]; do
     answer+=$line$'\n'
   done
+  "$2" "$answer"
+}
+
+check_ruok_answer() {
+  local answer=$1
+  if [[ $answer != imok* ]]; then
+    fail "not alive: the response to ruok was '${answer%$'\n'}'"
+  fi
+}
+
+check_srvr_answer() {
+  local answer=$1
+  if [[ $answer == *"Mode: read-only"* ]]; then
+    fail "not ready: the member has no quorum and is in read-only mode"
+  fi
+  if [[ $'\n'$answer != *$'\n'"Mode: "* ]]; then
+    fail "not ready: the response to srvr was '${answer%$'\n'}'"
+  fi
 }
 
 # Clients cannot use up the connections of the admin server. Any response counts, because the response is an error while there
@@ -66,10 +85,7 @@ case $check in
     if admin_server_responds ruok 1; then
       exit 0
     fi
-    send_four_letter_word ruok
-    if [[ $answer != imok* ]]; then
-      fail "not alive: the response to ruok was '${answer%$'\n'}'"
-    fi
+    send_four_letter_word ruok check_ruok_answer
     ;;
   ready)
     if [[ -e ${QUORATE_RUN_DIR:-}/quorate-quarantined ]]; then
@@ -79,13 +95,7 @@ case $check in
       check_ready_over_http
       exit
     fi
-    send_four_letter_word srvr
-    if [[ $answer == *"Mode: read-only"* ]]; then
-      fail "not ready: the member has no quorum and is in read-only mode"
-    fi
-    if [[ $'\n'$answer != *$'\n'"Mode: "* ]]; then
-      fail "not ready: the response to srvr was '${answer%$'\n'}'"
-    fi
+    send_four_letter_word srvr check_srvr_answer
     ;;
   *)
     fail "usage: probe.sh alive|ready"

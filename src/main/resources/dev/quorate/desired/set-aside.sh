@@ -17,8 +17,9 @@ set_aside_folder() {
   printf '%s' "$folder"
 }
 
+# The server id is set aside too if the data is foreign.
 set_aside() {
-  local volume item folder moved
+  local foreign=$1 volume item folder moved
   rm -f "$conf/zoo.cfg" "$conf/zoo.cfg.tmp" # generated at each start, and contains a secret
   for volume in "${volumes[@]}"; do
     moved=()
@@ -52,6 +53,8 @@ wait_until_replacement_serves() {
   until serves "$server"; do
     sleep 0.5
     if [[ $(<"$membership") != "$server" || $(desired_history) != "$history" ]]; then
+      # The decision to join is outdated: a new recovery may even have chosen this member. So start.sh begins again, with the
+      # data still in place. 'exec' keeps the container running; an exit would count as a crash, and cause a back-off.
       exec "$BASH" "$0"
     fi
   done
@@ -118,6 +121,7 @@ use_set_aside_database() {
     fi
     write_durably "$folder/used-by" <<<"$(desired_history)"
   fi
+  # All attempts name their folders after the first one, so that find_log_folder can match the folders of the two volumes.
   set_aside_time=$(date -u -r "$folder/used-by" +%Y%m%dT%H%M%SZ)
   if [[ -n $log_folder ]]; then
     swap_database "$log_folder"
@@ -217,13 +221,20 @@ lacks_kibibytes() {
   (($(df -k --output=avail "$data" | tail -n 1 | tr -dc 0-9) < $1))
 }
 
-# Keeps the newest complete snapshot and the logs that it needs. Like ZooKeeper, this recognizes a complete snapshot by its end:
-# the path "/" with its length. Compressed snapshots cannot be checked that way, so they never count as complete.
+# ZooKeeper ends a snapshot with the string "/", and recognizes a complete one by those five bytes: the length 00 00 00 01 and
+# the character 2f. They are compared in Base64, because a Bash string cannot hold zero bytes. The checksum is not verified.
+# A compressed snapshot ends differently, so it never counts as complete.
+is_complete_snapshot() {
+  [[ $(tail -c 5 "$1" | base64) == AAAAAS8= ]]
+}
+
+# Keeps the newest complete snapshot and the logs that it needs. A log is named after its first zxid, so those begin with the
+# last log that starts at or before the snapshot. Without a complete snapshot, nothing is deleted.
 delete_old_snapshots_and_logs() {
   local file zxid snapshot=0 first_log=0
   for file in "$data"/version-2/snapshot.*; do
     zxid=$(zxid_of "$file")
-    if ((zxid > snapshot)) && [[ $(tail -c 5 "$file" | base64) == AAAAAS8= ]]; then snapshot=$zxid; fi
+    if ((zxid > snapshot)) && is_complete_snapshot "$file"; then snapshot=$zxid; fi
   done
   for file in "$data"/version-2/log.*; do
     zxid=$(zxid_of "$file")
@@ -242,10 +253,9 @@ delete_before_zxid() {
   local file zxid
   for file in "${@:2}"; do
     zxid=$(zxid_of "$file")
-    if ((zxid < 0 || zxid >= $1)); then
-      continue
+    if ((zxid >= 0 && zxid < $1)); then
+      say "deleting $file to free disk space for the restored or recovered data"
+      rm -f "$file"
     fi
-    say "deleting $file to free disk space for the restored or recovered data"
-    rm -f "$file"
   done
 }

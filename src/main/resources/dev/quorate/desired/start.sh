@@ -19,7 +19,7 @@ shopt -s nullglob
 
 readonly BAD_ENVIRONMENT=40 FOREIGN_VOLUME=41 BAD_MEMBERSHIP=42 NOBODY_TO_JOIN=43
 readonly NAME_UNRESOLVED=44 WRITE_FAILED=45 BAD_CONFIGURATION=46 DISK_WIPED=47 CONFIRMED_EMPTY=48
-readonly KEPT_DYNAMIC_CONFIGS=5 KEPT_DAYS=7 MIN_FREE_PERCENT=10
+readonly KEPT_DYNAMIC_CONFIGS=5 KEPT_DAYS=7 MIN_FREE_PERCENT=10 FIRST_OBSERVER_ID=101
 
 say() {
   printf 'quorate: %s\n' "$*"
@@ -39,6 +39,8 @@ command_failed() {
     "Free disk space or repair the volume; the container restarts automatically."
 }
 
+# Sets the globals. A sourced file declares those that it reads, so that ShellCheck finds any other unassigned variable. Only
+# set_aside_time changes later; see use_set_aside_database.
 read_environment() {
   local name
   for name in POD_NAME QUORATE_DOMAIN QUORATE_ID_OFFSET QUORATE_CLIENT_PORT QUORATE_DATA_DIR \
@@ -65,25 +67,21 @@ read_environment() {
   wipe_reported_marker=$QUORATE_RUN_DIR/quorate-wipe-told
   quarantine_marker=$QUORATE_RUN_DIR/quorate-quarantined
   set_aside_time=$(date -u +%Y%m%dT%H%M%SZ)
-  foreign=
   volumes=("$data")
   if [[ $log != "$data" ]]; then
     volumes+=("$log")
   fi
+  readonly dns_deadline id address own_name membership volumes
 }
 
 check_mounts() {
-  local file
+  local digest=$1 file
   for file in zoo.cfg logback.xml; do
     if [[ ! -s $QUORATE_CONFIG_DIR/$file ]]; then
       refuse "$BAD_CONFIGURATION" "$QUORATE_CONFIG_DIR/$file is missing or empty." \
         "Check that the pod's config ConfigMap exists, and that spec.pod.template does not hide its mount."
     fi
   done
-  digest=
-  if [[ -r $QUORATE_SUPERUSER_DIR/digest ]]; then
-    digest=$(<"$QUORATE_SUPERUSER_DIR/digest")
-  fi
   if [[ ! $digest =~ ^[^:[:space:]]+:[A-Za-z0-9+/=]+$ ]]; then
     refuse "$BAD_CONFIGURATION" "$QUORATE_SUPERUSER_DIR/digest is missing or is not 'user:digest'." \
       "If the Secret <cluster>-superuser is damaged, delete it; the operator creates a new one."
@@ -194,7 +192,7 @@ newest_complete_list() {
 }
 
 set_aside_incomplete_configs() {
-  local version folder=
+  local list=$1 version folder=
   for version in $(list_versions); do
     if [[ $conf/zoo.cfg.dynamic.$version == "$list" ]]; then
       break
@@ -227,79 +225,82 @@ has_database() {
   has_snapshot "$data" && [[ -d $log/version-2 ]]
 }
 
-# Succeeds if the volume is not that of a current member. Sets $volume_problem to the first reason, and sets $wiped if data
-# has been lost.
+# Prints nothing if the volume is that of a current member. Otherwise prints one word, 'wiped' if data has been lost or else
+# 'unusable', followed by the first reason.
 find_volume_problem() {
-  volume_problem=
-  wiped=
+  local list=$1 recorded_id=$2 foreign=$3
   if [[ -n $foreign ]]; then
-    volume_problem=$foreign
+    printf 'unusable %s' "$(foreign_reason "$foreign")"
   elif [[ ! -e $data/version-2 && ! -e $log/version-2 && ! -e $conf ]]; then
-    volume_problem="the volume is empty"
-    if ! is_empty; then
-      volume_problem="the volume has only set-aside data"
+    if is_empty; then
+      printf 'wiped %s' "the volume is empty"
+    else
+      printf 'wiped %s' "the volume has only set-aside data"
     fi
-    wiped=yes
   elif [[ -z $recorded_id ]]; then
-    volume_problem="the volume has no myid file"
-    wiped=yes
+    printf 'wiped %s' "the volume has no myid file"
   elif is_of_another_history; then
-    volume_problem="the volume's data is from before a restore or recovery of the ensemble"
-    if ! has_database; then
-      volume_problem="the volume has no database"
+    if has_database; then
+      printf 'unusable %s' "the volume's data is from before a restore or recovery of the ensemble"
+    else
+      printf 'unusable %s' "the volume has no database"
     fi
   elif [[ -z $list ]]; then
-    volume_problem="the volume has no complete dynamic configuration"
+    printf 'unusable %s' "the volume has no complete dynamic configuration"
   elif ! names_me "$list"; then
-    volume_problem="the newest dynamic configuration ${list##*/} does not contain server.$id (it was removed or has not been added yet)"
+    printf 'unusable %s' "the newest dynamic configuration ${list##*/} does not contain server.$id (it was removed or has not been added yet)"
   elif ! names_me "$membership"; then
-    volume_problem="the membership list does not contain server.$id (it was removed or has not been added yet)"
+    printf 'unusable %s' "the membership list does not contain server.$id (it was removed or has not been added yet)"
   elif ! has_database; then
-    volume_problem="the volume has a dynamic configuration but no database"
-    wiped=yes
+    printf 'wiped %s' "the volume has a dynamic configuration but no database"
   fi
-  [[ -n $volume_problem ]]
 }
 
-# Succeeds if this member must not start with an empty database, and sets $bootstrap_blocker to the reason.
+# Prints why this member must not start with an empty database, or nothing if it may.
 find_bootstrap_blocker() {
-  bootstrap_blocker=
   if [[ ${QUORATE_BOOTSTRAP:-} != true ]]; then
-    bootstrap_blocker="this is not the first start of the ensemble"
+    printf '%s' "this is not the first start of the ensemble"
   elif ! operator_allows_bootstrap; then
-    bootstrap_blocker="the ensemble has already formed"
+    printf '%s' "the ensemble has already formed"
   elif ! grep -q "^server\.$id=.*:participant;" "$membership"; then
-    bootstrap_blocker="the initial membership list does not contain server.$id as a voter"
+    printf '%s' "the initial membership list does not contain server.$id as a voter"
   elif [[ -e $bootstrapped_marker && $(recorded_state) != bootstrap ]]; then
-    bootstrap_blocker="the volume was wiped after this pod bootstrapped"
+    printf '%s' "the volume was wiped after this pod bootstrapped"
   elif [[ -n $(list_versions) ]]; then
-    bootstrap_blocker="this volume has been part of a formed ensemble"
+    printf '%s' "this volume has been part of a formed ensemble"
   fi
-  [[ -n $bootstrap_blocker ]]
 }
 
-choose_dynamic_config() {
-  take_up_backup
-  if is_of_another_history; then
-    begin_history
-  fi
-  list=$(newest_complete_list)
-  if [[ -n $list ]]; then
-    check_own_name_on_volume "$list"
-  fi
-  if is_adopted_volume; then
+# Prepares the volumes for one of the four kinds of start, and runs the server with the matching dynamic configuration.
+start_member() {
+  local list=$1 recorded_id=$2 foreign=$3 digest=$4 problem
+  if is_adopted_volume "$recorded_id" "$foreign"; then
     take_up_adopted_volume
-    return
-  fi
-  if find_volume_problem; then
-    wait_for_answer
-  fi
-  if ! find_volume_problem; then
-    restart_member
-  elif ! find_bootstrap_blocker; then
-    bootstrap
+    list=$conf/zoo.cfg.dynamic
   else
-    join
+    problem=$(find_volume_problem "$list" "$recorded_id" "$foreign")
+    if [[ -n $problem ]]; then
+      wait_for_answer
+    fi
+    problem=$(find_volume_problem "$list" "$recorded_id" "$foreign") # the membership list may have changed meanwhile
+    if [[ -z $problem ]]; then
+      restart_member "$list"
+    else
+      bootstrap_or_join "$recorded_id" "$foreign" "$problem"
+      list=$conf/zoo.cfg.dynamic
+    fi
+  fi
+  configure_and_run_server "$list" "$digest"
+}
+
+# $3 is the output of find_volume_problem.
+bootstrap_or_join() {
+  local recorded_id=$1 foreign=$2 volume_state=${3%% *} volume_problem=${3#* } bootstrap_blocker
+  bootstrap_blocker=$(find_bootstrap_blocker)
+  if [[ -z $bootstrap_blocker ]]; then
+    bootstrap "$recorded_id" "$foreign" "$volume_problem"
+  else
+    join "$recorded_id" "$foreign" "$volume_state" "$volume_problem" "$bootstrap_blocker"
   fi
 }
 
@@ -315,7 +316,8 @@ purge_if_full() {
 }
 
 restart_member() {
-  set_aside_incomplete_configs
+  local list=$1
+  set_aside_incomplete_configs "$list"
   prune_set_aside_folders
   purge_if_full
   forget_marker
@@ -327,11 +329,11 @@ restart_member() {
 # While wiped members wait as observers, the remaining voter tries to lead them, and each attempt raises the accepted epoch
 # of all. A member never follows a leader with a lower epoch, so the wiped members must not start again from epoch 0.
 set_aside_but_keep_accepted_epoch() {
-  local epoch=
+  local foreign=$1 epoch=
   if copied_from_this_cluster; then
     epoch=$(first_word "$data/version-2/acceptedEpoch")
   fi
-  set_aside
+  set_aside "$foreign"
   if [[ $epoch =~ ^[0-9]+$ ]]; then
     mkdir "$data/version-2"
     write_durably "$data/version-2/acceptedEpoch" <<<"$epoch"
@@ -339,25 +341,25 @@ set_aside_but_keep_accepted_epoch() {
 }
 
 bootstrap() {
+  local recorded_id=$1 foreign=$2 volume_problem=$3
   if [[ $(recorded_state) == bootstrap && $recorded_id == "$id" ]]; then
     say "server.$id bootstraps again: an earlier attempt stopped before the ensemble formed"
   else
-    set_aside_but_keep_accepted_epoch
+    set_aside_but_keep_accepted_epoch "$foreign"
     mkdir -p "$conf"
     say "server.$id bootstraps: $volume_problem, and the ensemble has never formed"
   fi
   write_identity
   write_record bootstrap
   : >"$bootstrapped_marker"
-  list=$conf/zoo.cfg.dynamic
-  write_durably "$list" <"$membership"
+  write_durably "$conf/zoo.cfg.dynamic" <"$membership"
   forget_marker
   : >"$log/initialize" # ZooKeeper looks for this marker next to the transaction log, and removes it when it loads the database
-  say "initial configuration: servers $(servers_of "$list"); an empty database is allowed for this start only"
+  say "initial configuration: servers $(servers_of "$conf/zoo.cfg.dynamic"); an empty database is allowed for this start only"
 }
 
 refuse_without_other_voter() {
-  local adoption_advice=
+  local volume_problem=$1 bootstrap_blocker=$2 adoption_advice=
   if has_snapshot "$data" && ! has_database; then
     refuse "$NOBODY_TO_JOIN" "the transaction logs are lost: $log has none, and there is no other voter to copy the data from." \
       "Nothing was changed. A recovery cannot use this member. Restore its log volume or a backup, recover from a different" \
@@ -371,23 +373,26 @@ refuse_without_other_voter() {
 }
 
 join() {
+  local recorded_id=$1 foreign=$2 volume_state=$3 volume_problem=$4 bootstrap_blocker=$5
   if ! grep -v "^server\.$id=" "$membership" | grep -q ':participant;'; then
-    refuse_without_other_voter
+    refuse_without_other_voter "$volume_problem" "$bootstrap_blocker"
   fi
   confirm_empty_if_asked
-  report_wipe_once
+  if [[ $volume_state == wiped ]]; then
+    report_wipe_once "$volume_problem"
+  fi
   wait_until_replacement_serves
-  keep_foreign_data_without_quorum
+  keep_foreign_data_without_quorum "$foreign"
   make_room_for_history
   say "server.$id joins as an observer: $volume_problem, and $bootstrap_blocker"
-  if can_resume_join; then
+  if can_resume_join "$recorded_id" "$foreign"; then
     say "keeping the data that was already copied, and rebuilding the dynamic configuration"
     prune_set_aside_folders
     if [[ -e $conf/zoo.cfg.dynamic.next ]] && ! names_me "$conf/zoo.cfg.dynamic.next"; then
       rm -f "$conf/zoo.cfg.dynamic.next"
     fi
   else
-    set_aside
+    set_aside "$foreign"
     mark_as_not_served
   fi
   forget_marker
@@ -395,15 +400,15 @@ join() {
   write_record joiner
   write_cluster_uid
   write_history
-  list=$conf/zoo.cfg.dynamic
-  joiner_dynamic_config | write_durably "$list"
-  say "configuration for joining: servers $(servers_of "$list")"
+  joiner_dynamic_config | write_durably "$conf/zoo.cfg.dynamic"
+  say "configuration for joining: servers $(servers_of "$conf/zoo.cfg.dynamic")"
 }
 
 # Reports a wiped disk through the exit code, which Kubernetes records and the operator reads. The four-letter word commands
 # of a server that waits for a leader do not show that its disk was wiped.
 report_wipe_once() {
-  if [[ -z $wiped ]] || ! grep -q "^server\.$id=.*:participant;" "$membership"; then
+  local volume_problem=$1
+  if ! grep -q "^server\.$id=.*:participant;" "$membership"; then
     return 0
   fi
   if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") != true && ! -e $bootstrapped_marker ]]; then
@@ -431,6 +436,7 @@ is_late_for_bootstrap() {
 # A joining member keeps the data that it has copied as long as both of its volumes still have their part. The membership list
 # has it as an observer only after a leader has confirmed that it has all data, whatever its earlier role was.
 can_resume_join() {
+  local recorded_id=$1 foreign=$2
   if [[ $recorded_id != "$id" || -n $foreign ]]; then
     return 1
   fi
@@ -472,6 +478,7 @@ check_quarantine() {
 
 # The superuser's digest is written only to the file. In arguments or the environment, other processes could read it.
 write_configuration() {
+  local list=$1 digest=$2
   if [[ -O $conf ]]; then
     chmod 700 "$conf"
   fi
@@ -497,7 +504,7 @@ write_configuration() {
       if speaks_tls; then
         tls_configuration
       fi
-      client_port_configuration
+      client_port_configuration "$list"
       sync_configuration
       # With a negative number of tokens, the server rejects every session, but still votes and answers four-letter words.
       if [[ -e $quarantine_marker ]]; then
@@ -537,19 +544,8 @@ wait_for_own_name() {
   done
 }
 
-main() {
-  trap 'command_failed $LINENO' ERR
-  trap 'say "stopped before the server was started"; exit 143' TERM INT
-  read_environment
-  check_mounts
-  check_access
-  wait_for_current_history
-  give_id_to_standalone_volume
-  recorded_id=$(first_word "$data/myid")
-  check_identity
-  check_log_layout
-  wait_for_own_name
-  choose_dynamic_config
+configure_and_run_server() {
+  local list=$1 digest=$2
   write_identity
   prune_dynamic_configs
   check_quarantine
@@ -558,7 +554,7 @@ main() {
   fi
   prepare_extension
   prepare_authentication
-  write_configuration
+  write_configuration "$list" "$digest"
   # The other members connect to the pod's IPv6 address. If the pod also has an IPv4 address, Java would listen on that one by
   # default.
   if [[ $address == *:* ]]; then
@@ -566,10 +562,50 @@ main() {
   fi
   if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then tell_clients & fi
   prepare_tool_configuration || say "zkServer.sh status will not work, because $QUORATE_RUN_DIR cannot be written"
-  relay_from_localhost
+  relay_from_localhost "$list"
   say "starting ZooKeeper as server.$id"
   export ZOOCFGDIR=$conf
   run_server
+}
+
+main() {
+  local digest='' recorded_id volume finding foreign='' list
+  trap 'command_failed $LINENO' ERR
+  trap 'say "stopped before the server was started"; exit 143' TERM INT
+  read_environment
+  if [[ -r $QUORATE_SUPERUSER_DIR/digest ]]; then
+    digest=$(<"$QUORATE_SUPERUSER_DIR/digest")
+  fi
+  check_mounts "$digest"
+  check_access
+  wait_for_current_history
+  give_id_to_standalone_volume
+  recorded_id=$(first_word "$data/myid")
+
+  for volume in "${volumes[@]}"; do
+    finding=$(find_foreign_id "$volume")
+    refuse_foreign_data_while_listed "$finding"
+    foreign=${finding:-$foreign}
+  done
+  finding=$(find_foreign_log_layout)
+  foreign=${finding:-$foreign}
+  # An observer's own data is only a copy, which it can fetch again without leaving the ensemble.
+  if ((id < FIRST_OBSERVER_ID)); then
+    refuse_foreign_data_while_listed "$foreign"
+  fi
+
+  wait_for_own_name
+  take_up_backup
+  if is_of_another_history; then
+    begin_history
+  fi
+  list=$(newest_complete_list)
+  if [[ -n $list ]]; then
+    finding=$(find_foreign_name "$list")
+    refuse_foreign_data_while_listed "$finding"
+    foreign=${finding:-$foreign}
+  fi
+  start_member "$list" "$recorded_id" "$foreign" "$digest"
 }
 
 # shellcheck source-path=SCRIPTDIR

@@ -17,12 +17,14 @@ prepare_tool_configuration() {
 # The members of an adopted ensemble may listen on all addresses, now or after they have joined. A server cannot do that while
 # the relay has its port.
 may_listen_on_all_addresses() {
+  local list=$1
   grep -qE "\.$QUORATE_DOMAIN:[^;]*;((0\.0\.0\.0|\[[0:]+\]):)?[0-9]+(;|$)" "$list" "$membership"
 }
 
 # Prints the ports that the server opens on the pod's address for clients and monitoring, one per line.
 list_ports_to_relay() {
-  if [[ ! -e $QUORATE_RUN_DIR/quorate-tls-alone ]] && ! may_listen_on_all_addresses; then
+  local list=$1
+  if [[ ! -e $QUORATE_RUN_DIR/quorate-tls-alone ]] && ! may_listen_on_all_addresses "$list"; then
     printf '%s\n' "$QUORATE_CLIENT_PORT"
   fi
   if [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]]; then
@@ -32,7 +34,7 @@ list_ports_to_relay() {
 }
 
 relay_from_localhost() {
-  local ports marker=$QUORATE_RUN_DIR/quorate-relays-client-port
+  local list=$1 ports marker=$QUORATE_RUN_DIR/quorate-relays-client-port
   rm -f "$marker"
   if [[ -z $address || $address == 127.* ]]; then
     return 0
@@ -41,7 +43,7 @@ relay_from_localhost() {
     say "the image has no perl, so the server is not reachable on localhost or through kubectl port-forward"
     return
   fi
-  mapfile -t ports < <(list_ports_to_relay)
+  mapfile -t ports < <(list_ports_to_relay "$list")
   if [[ " ${ports[*]} " == *" $QUORATE_CLIENT_PORT "* ]]; then
     : >"$marker" || true # for probe.sh
   fi
