@@ -1,5 +1,7 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh. Sets up SASL, and the credentials of the servers of an adopted ensemble (decision 62).
+
+declare address own_name # set by start.sh
 
 serves_sasl() {
   [[ -n ${QUORATE_SASL_USERS_DIR:-} ]]
@@ -16,7 +18,7 @@ require_credential() {
 
 # A JVM reads one JAAS file. The section for clients has no secrets; the sections for other servers have a password.
 prepare_jaas() {
-  local files=() jaas=$QUORATE_RUN_DIR/quorate-jaas.conf
+  local files=()
   if serves_sasl; then
     files+=("$QUORATE_CONFIG_DIR/jaas.conf")
   fi
@@ -26,8 +28,8 @@ prepare_jaas() {
   if ((${#files[@]} == 0)); then
     return 0
   fi
-  (umask 077 && cat "${files[@]}" | write_atomically "$jaas")
-  SERVER_JVMFLAGS="-Djava.security.auth.login.config=$jaas ${SERVER_JVMFLAGS:-}"
+  (umask 077 && cat "${files[@]}" | write_atomically "$JAAS_COPY")
+  SERVER_JVMFLAGS="-Djava.security.auth.login.config=$JAAS_COPY ${SERVER_JVMFLAGS:-}"
 }
 
 prepare_sasl() {

@@ -1,5 +1,7 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh. Handles the special cases of a start: bootstrap, a new history, restore, adoption and file ownership.
+
+declare id own_name data log conf membership volumes # set by start.sh
 
 # ---- the first start -------------------------------------------------------------------------------------------------
 
@@ -103,9 +105,9 @@ desired_history() {
 # The kubelet mounts ConfigMaps from a cache, so a new pod can get the membership list from before a recovery. The ConfigMap
 # can also be newer than the pod. So each pod waits only once, for longer than the kubelet needs to update a volume.
 wait_for_current_history() {
-  local expected checked=$QUORATE_RUN_DIR/quorate-history-checked deadline=$((SECONDS + 180))
+  local expected deadline=$((SECONDS + 180))
   IFS= read -r expected <<<"${QUORATE_HISTORY:-}"
-  if [[ -z $expected || -e $checked ]]; then
+  if [[ -z $expected || -e $HISTORY_CHECKED_MARKER ]]; then
     return 0
   fi
   if [[ $(desired_history) != "$expected" ]]; then
@@ -114,20 +116,20 @@ wait_for_current_history() {
   while [[ $(desired_history) != "$expected" ]] && ((SECONDS < deadline)); do
     sleep 0.5
   done
-  write_atomically "$checked" <<<"$expected"
+  write_atomically "$HISTORY_CHECKED_MARKER" <<<"$expected"
 }
 
 is_of_another_history() {
   local desired
   desired=$(desired_history)
-  [[ -n $desired && $desired != "$(first_line "$conf/history")" ]]
+  [[ -n $desired && $desired != "$(first_line "$HISTORY_RECORD")" ]]
 }
 
 write_history() {
   local desired
   desired=$(desired_history)
   if [[ -n $desired ]]; then
-    write_durably "$conf/history" <<<"$desired"
+    write_durably "$HISTORY_RECORD" <<<"$desired"
   fi
 }
 
@@ -140,7 +142,7 @@ select_requested_data() {
     refuse "$NOBODY_TO_JOIN" "the backup $source has not been restored to this volume. Nothing was changed." \
       "Request the restore again or, to continue without the backup, run kubectl zk recover."
   fi
-  if [[ $source == set-aside-* ]]; then
+  if [[ $source == "$SET_ASIDE_PREFIX"* ]]; then
     use_set_aside_database "$source"
   fi
 }
@@ -153,29 +155,29 @@ begin_history() {
   if ! has_only_this_member "$membership" || is_empty; then
     return 0
   fi
-  replaced=$(first_word "$data/version-2/acceptedEpoch" | tr -dc 0-9)
+  replaced=$(first_word "$ACCEPTED_EPOCH" | tr -dc 0-9)
   select_requested_data
   if ! has_database; then
     return 0
   fi
   mark_as_not_served
-  epoch=$(first_word "$data/version-2/currentEpoch")
-  accepted=$(first_word "$data/version-2/acceptedEpoch")
+  epoch=$(first_word "$CURRENT_EPOCH")
+  accepted=$(first_word "$ACCEPTED_EPOCH")
   epoch=$((10#${epoch:-0} > 10#${accepted:-0} ? 10#${epoch:-0} : 10#${accepted:-0}))
   epoch=$((epoch > 10#${replaced:-0} ? epoch : 10#${replaced:-0}))
   printf -v minutes '%(%s)T' -1
   minutes=$((minutes / 60))
   epoch=$((epoch < minutes ? minutes : epoch + 1))
-  lists=("$conf"/zoo.cfg.dynamic*)
+  lists=("$DYNAMIC_CONFIG"*)
   if ((${#lists[@]} > 0)); then
     folder=$(set_aside_folder "$data")
     mv "${lists[@]}" "$folder/"
   fi
-  write_durably "$data/version-2/acceptedEpoch" <<<"$epoch"
-  write_durably "$data/version-2/currentEpoch" <<<"$epoch"
-  write_durably "$data/version-2/recoveryEpoch" <<<"$epoch" # the member extension closes all sessions in this epoch
+  write_durably "$ACCEPTED_EPOCH" <<<"$epoch"
+  write_durably "$CURRENT_EPOCH" <<<"$epoch"
+  write_durably "$RECOVERY_EPOCH" <<<"$epoch" # the member extension closes all sessions in this epoch
   # The version of a dynamic configuration is a zxid, whose upper 32 bits are the epoch.
-  grep "^server\.$id=" "$membership" | write_durably "$conf/zoo.cfg.dynamic.$(printf '%x' $((epoch << 32)))"
+  grep "^server\.$id=" "$membership" | write_durably "$DYNAMIC_CONFIG.$(printf '%x' $((epoch << 32)))"
   write_history
   say "server.$id starts as the only member after a recovery or restore; the other members will copy its data"
 }
@@ -188,18 +190,18 @@ begin_history() {
 readonly MAX_UPLOAD_AGE_SECONDS=900
 
 take_up_backup() {
-  local uploaded=$data/to-restore taken=$data/taking-up blocker volume
-  if [[ -d $uploaded ]]; then
-    blocker=$(find_restore_blocker "$uploaded")
+  local blocker volume
+  if [[ -d $UPLOADED_BACKUP ]]; then
+    blocker=$(find_restore_blocker "$UPLOADED_BACKUP")
     if [[ -n $blocker ]]; then
-      rm -rf "$uploaded"
+      rm -rf "$UPLOADED_BACKUP"
       say "deleted the uploaded backup without restoring it: $blocker"
     else
-      rm -rf "$taken"
-      mv "$uploaded" "$taken" # from here on, an interrupted restore resumes at the next start
+      rm -rf "$ACCEPTED_BACKUP"
+      mv "$UPLOADED_BACKUP" "$ACCEPTED_BACKUP" # from here on, an interrupted restore resumes at the next start
     fi
   fi
-  if [[ ! -d $taken ]]; then
+  if [[ ! -d $ACCEPTED_BACKUP ]]; then
     return 0
   fi
   mark_as_not_served
@@ -209,7 +211,7 @@ take_up_backup() {
   if [[ $log != "$data" ]]; then
     mkdir "$log/version-2"
   fi
-  mv "$taken" "$data/version-2"
+  mv "$ACCEPTED_BACKUP" "$data/version-2"
   say "server.$id starts from the uploaded backup; its previous data is set aside and will be deleted after $KEPT_DAYS days"
 }
 
@@ -238,7 +240,7 @@ is_adopted_volume() {
   if [[ ${QUORATE_ADOPTED:-} != true || $recorded_id != "$id" || -n $foreign || -n $(list_versions) ]]; then
     return 1
   fi
-  if [[ -e $record && $(recorded_state) != adopted ]]; then
+  if [[ -e $START_RECORD && $(recorded_state) != adopted ]]; then
     return 1
   fi
   has_database && ! is_of_another_history && grep -q "^server\.$id=.*:participant;" "$membership"
@@ -246,7 +248,7 @@ is_adopted_volume() {
 
 # A standalone server ignores myid, so the file may be missing or have any value.
 give_id_to_standalone_volume() {
-  if [[ ${QUORATE_ADOPTED:-} != true || -e $record || -n $(list_versions) ]]; then
+  if [[ ${QUORATE_ADOPTED:-} != true || -e $START_RECORD || -n $(list_versions) ]]; then
     return 0
   fi
   if has_only_this_member "$membership" && has_database; then
@@ -258,8 +260,8 @@ take_up_adopted_volume() {
   mkdir -p "$conf"
   forget_marker
   write_record adopted
-  write_durably "$conf/zoo.cfg.dynamic" <"$membership"
-  say "server.$id restarts as a member: its volume is from before the adoption; membership list: servers $(servers_of "$conf/zoo.cfg.dynamic")"
+  write_durably "$DYNAMIC_CONFIG" <"$membership"
+  say "server.$id restarts as a member: its volume is from before the adoption; membership list: servers $(servers_of "$DYNAMIC_CONFIG")"
 }
 
 # ---- files of another user -------------------------------------------------------------------------------------------
@@ -269,7 +271,7 @@ take_up_adopted_volume() {
 check_access() {
   local volume item
   for volume in "${volumes[@]}"; do
-    for item in "$volume" "$volume"/{myid,version-2,conf,conf/started-as,conf/zoo.cfg.dynamic.*}; do
+    for item in "$volume" "$volume"/{"$MYID_NAME",version-2,conf,conf/started-as,conf/zoo.cfg.dynamic.*}; do
       if [[ -e $item && ! -O $item ]] && [[ ! -r $item || (-d $item && ! -x $item) ]]; then
         refuse_wrong_owner "$item" read
       fi
@@ -309,8 +311,8 @@ cluster_uid() {
 }
 
 recorded_uid() {
-  if [[ -r $record ]]; then
-    sed -n "s/^cluster-uid=//p" "$record"
+  if [[ -r $START_RECORD ]]; then
+    sed -n "s/^cluster-uid=//p" "$START_RECORD"
   fi
 }
 
@@ -320,7 +322,7 @@ copied_from_this_cluster() {
 
 write_cluster_uid() {
   if ! copied_from_this_cluster; then
-    printf "%s\n" state=joiner "cluster-uid=$(cluster_uid)" | write_durably "$record"
+    printf "%s\n" state=joiner "cluster-uid=$(cluster_uid)" | write_durably "$START_RECORD"
   fi
 }
 

@@ -1,9 +1,10 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh if the server uses TLS.
+
+declare address own_name # set by start.sh
 
 # ZooKeeper reloads a certificate when its file is replaced. The kubelet replaces the whole folder instead, which ZooKeeper
 # does not notice. So ZooKeeper reads copies, and this script keeps them in sync with the mounted folder.
-tls_copy_dir=$QUORATE_RUN_DIR/quorate-tls
 
 # Prints the content of one copy. The user's credentials add CAs, and the certificate of the servers of an adopted ensemble.
 read_certificate() {
@@ -31,8 +32,8 @@ presents_previous_certificate() {
 # The CA certificates are copied first. A key and its certificate share one file, so that they always match.
 copy_certificates() {
   local file text
-  if [[ ! -d $tls_copy_dir ]]; then
-    mkdir -m 700 "$tls_copy_dir"
+  if [[ ! -d $TLS_COPIES ]]; then
+    mkdir -m 700 "$TLS_COPIES"
   fi
   for file in ca.pem clients-ca.pem member.pem previous-member.pem server.pem; do
     if [[ $file == previous-member.pem ]] && ! presents_previous_certificate; then
@@ -42,8 +43,8 @@ copy_certificates() {
       continue
     fi
     text=$(read_certificate "$file") || return 1
-    if [[ ! -r $tls_copy_dir/$file || $text != "$(<"$tls_copy_dir/$file")" ]]; then
-      (umask 077 && write_atomically "$tls_copy_dir/$file" <<<"$text")
+    if [[ ! -r $TLS_COPIES/$file || $text != "$(<"$TLS_COPIES/$file")" ]]; then
+      (umask 077 && write_atomically "$TLS_COPIES/$file" <<<"$text")
     fi
   done
 }
@@ -108,12 +109,12 @@ prepare_certificates() {
 
 # The certificate for clients is in a separate file, server.pem, if it was not issued by the operator.
 tls_configuration() {
-  local server=$tls_copy_dir/server.pem member=$tls_copy_dir/member.pem
+  local server=$TLS_COPIES/server.pem member=$TLS_COPIES/member.pem
   if presents_previous_certificate; then
-    member=$tls_copy_dir/previous-member.pem
+    member=$TLS_COPIES/previous-member.pem
   fi
   if [[ ! -e $server ]]; then
-    server=$tls_copy_dir/member.pem
+    server=$TLS_COPIES/member.pem
   fi
   if can_load_extension; then
     printf '%s\n' serverCnxnFactory=org.apache.zookeeper.server.QuorateCnxnFactory
@@ -121,12 +122,12 @@ tls_configuration() {
   if [[ -n $address ]]; then
     printf '%s\n' "secureClientPortAddress=$address"
   fi
-  printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$tls_copy_dir/clients-ca.pem" \
-    "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$tls_copy_dir/ca.pem"
+  printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$TLS_COPIES/clients-ca.pem" \
+    "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$TLS_COPIES/ca.pem"
   # Monitoring connects with names that only the member certificate contains. The server does not start without a trust store,
   # although none is needed here, or without the empty passwords.
   if grep -q '^metricsProvider\.httpsPort=' "$QUORATE_CONFIG_DIR/zoo.cfg"; then
-    printf '%s\n' "metricsProvider.ssl.keyStore.location=$tls_copy_dir/member.pem" "metricsProvider.ssl.keyStore.password=" \
-      "metricsProvider.ssl.trustStore.location=$tls_copy_dir/ca.pem" "metricsProvider.ssl.trustStore.password="
+    printf '%s\n' "metricsProvider.ssl.keyStore.location=$TLS_COPIES/member.pem" "metricsProvider.ssl.keyStore.password=" \
+      "metricsProvider.ssl.trustStore.location=$TLS_COPIES/ca.pem" "metricsProvider.ssl.trustStore.password="
   fi
 }

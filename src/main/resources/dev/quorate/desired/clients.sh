@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh if the admin server is reachable only from this pod. Only the admin server knows which clients are
 # connected, so this script logs them. The operator reads the log to report clients that do not reconnect after an
 # interruption.

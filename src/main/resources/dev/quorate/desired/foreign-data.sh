@@ -1,7 +1,9 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh. Recognizes foreign data, which this member cannot use: data that was written with a different server id,
 # host name or log volume. It may be the only copy, and intact for the right spec. So it is set aside only after the member
 # has left the membership list, and only while a quorum serves without it.
+
+declare id own_name data log membership # set by start.sh
 
 # The StatefulSet exists by now, so with whenDeleted: Delete, the deletion of the resource would delete the data.
 readonly RECREATE="make sure that spec.storage.retention.whenDeleted is Retain, and recreate the ZookeeperCluster"
@@ -28,7 +30,7 @@ refuse_foreign_data_while_listed() {
 
 find_foreign_id() {
   local volume=$1 found
-  found=$(first_word "$volume/myid")
+  found=$(first_word "$volume/$MYID_NAME")
   if [[ -n $found && $found != "$id" ]]; then
     print_finding "the volume belongs to another member" \
       "the volume at $volume belongs to server.$found, but this pod is server.$id. Nothing was changed.$(first_id_advice "$found")" \
@@ -71,8 +73,8 @@ last_start_had_log_volume() {
 }
 
 last_setting() {
-  if [[ -r $conf/zoo.cfg ]]; then
-    sed -n "s/^$1=//p" "$conf/zoo.cfg" | tail -n 1
+  if [[ -r $GENERATED_ZOO_CFG ]]; then
+    sed -n "s/^$1=//p" "$GENERATED_ZOO_CFG" | tail -n 1
   fi
 }
 

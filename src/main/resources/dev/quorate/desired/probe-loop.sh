@@ -3,30 +3,31 @@
 # each probe is one process that repeats a check of probe.sh, and exits when it has a result for the kubelet.
 set -euo pipefail
 
-readonly reported=$QUORATE_RUN_DIR/quorate-reported-ready # holds the time of the last successful readiness probe
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/files.sh"
 
 record_ready_time() {
-  { printf '%s' "$1" >"$reported"; } 2>/dev/null || true
+  { printf '%s' "$1" >"$READY_TIME"; } 2>/dev/null || true
 }
 
 # If this is false, the kubelet is waiting for the result: the member was not ready, or the kubelet has restarted.
 recently_reported_ready() {
   local reported_at='' now
   printf -v now '%(%s)T' -1
-  if [[ -r $reported ]]; then
-    read -r reported_at <"$reported" || true
+  if [[ -r $READY_TIME ]]; then
+    read -r reported_at <"$READY_TIME" || true
   fi
   [[ $reported_at =~ ^[0-9]+$ ]] && ((now - reported_at <= 5))
 }
 
 is_first_readiness_probe() {
-  [[ -r $reported && $(<"$reported") == never ]]
+  [[ -r $READY_TIME && $(<"$READY_TIME") == never ]]
 }
 
 # The kubelet reports a probe that dies with its container as an Unhealthy event without a reason. So the probe of a ready
 # member ends when the container has at most three seconds left, which is less than it needs to report a failure.
 end_if_container_exits() {
-  if [[ ! -e $QUORATE_RUN_DIR/quorate-exiting ]]; then
+  if [[ ! -e $EXITING_MARKER ]]; then
     return 0
   fi
   record_ready_time "$(printf '%(%s)T' -1)"
@@ -43,9 +44,8 @@ sleep_unless_container_exits() {
 
 # From now on, the start script may delete the data that the current data has replaced.
 record_that_data_has_served() {
-  local marker=$QUORATE_DATA_DIR/conf/not-served-yet
-  if [[ -e $marker ]]; then
-    rm -f "$marker" 2>/dev/null || true
+  if [[ -e $NOT_SERVED_MARKER ]]; then
+    rm -f "$NOT_SERVED_MARKER" 2>/dev/null || true
   fi
 }
 

@@ -4,6 +4,12 @@
 # nothing and starts no JVM.
 set -euo pipefail
 
+# When probe-loop.sh sources this script, the paths are already declared.
+if [[ ${BASH_SOURCE[0]} == "$0" ]]; then
+  # shellcheck source-path=SCRIPTDIR
+  source "${BASH_SOURCE[0]%/*}/files.sh"
+fi
+
 readonly TIMEOUT_SECONDS=4
 
 fail() {
@@ -69,11 +75,11 @@ check_ready_over_http() {
 # A manual reconfig can tell the server to listen on all addresses. It cannot do so while the relay on localhost has the port,
 # and it does not try again. After a restart, the relay leaves the port to the server.
 has_lost_client_port() {
-  if [[ ! -e ${QUORATE_RUN_DIR:-}/quorate-relays-client-port ]]; then
+  if [[ ! -e $RELAY_MARKER ]]; then
     return 1
   fi
   grep -qsE "=$POD_NAME\.$QUORATE_DOMAIN:[^;]*;(0\.0\.0\.0|\[[0:]+\]):$QUORATE_CLIENT_PORT(;|$)" \
-    "$(sed -n 's/^dynamicConfigFile=//p' "$QUORATE_DATA_DIR/conf/zoo.cfg")"
+    "$(sed -n 's/^dynamicConfigFile=//p' "$GENERATED_ZOO_CFG")"
 }
 
 check=${1:-}
@@ -88,10 +94,10 @@ case $check in
     send_four_letter_word ruok check_ruok_answer
     ;;
   ready)
-    if [[ -e ${QUORATE_RUN_DIR:-}/quorate-quarantined ]]; then
+    if [[ -e $QUARANTINE_MARKER ]]; then
       fail "not ready: the member is quarantined because of divergent data"
     fi
-    if [[ -e ${QUORATE_RUN_DIR:-}/quorate-tls-alone ]]; then
+    if [[ -e $TLS_ONLY_MARKER ]]; then
       check_ready_over_http
       exit
     fi

@@ -1,5 +1,7 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh. Runs and stops the server process (decision 54).
+
+declare address volumes # set by start.sh
 
 # On SIGTERM, ZooKeeper writes nothing except one line of its audit log. JVM agents and flight recordings may also write at
 # exit.
@@ -45,7 +47,7 @@ stop_server() {
   # shellcheck disable=SC2046 # each process id is a separate argument
   kill "-$1" $(jobs -p) || true
   wait
-  : >"$QUORATE_RUN_DIR/quorate-exiting" || true # ends the readiness probe
+  : >"$EXITING_MARKER" || true # ends the readiness probe
   sleep "$seconds"
   exit 143
 }
@@ -60,7 +62,7 @@ wait_for_election() {
 # The termination message has only the end of the log, and ZooKeeper logs this reason earlier. logback.xml names the file.
 repeat_snapshot_problem() {
   local line
-  if line=$(grep -s -m 1 '^problem reading snap file' "$QUORATE_RUN_DIR/quorate-unreadable-snapshots"); then
+  if line=$(grep -s -m 1 '^problem reading snap file' "$SNAPSHOT_PROBLEMS"); then
     say "$line"
   fi
 }
@@ -82,15 +84,14 @@ readonly SNAPSHOT_JIT_OPTIONS="-XX:CompileCommand=quiet \
 -XX:CompileCommand=dontinline,org.apache.jute.BinaryOutputArchive::write*"
 
 prepare_extension() {
-  local jar=$QUORATE_RUN_DIR/quorate-extension.jar
-  base64 -d "$QUORATE_CONFIG_DIR/extension.jar.base64" | write_atomically "$jar"
-  export CLASSPATH=${CLASSPATH:+$CLASSPATH:}$jar
+  base64 -d "$QUORATE_CONFIG_DIR/extension.jar.base64" | write_atomically "$EXTENSION_JAR"
+  export CLASSPATH=${CLASSPATH:+$CLASSPATH:}$EXTENSION_JAR
 }
 
 # The JVM names a heap dump after its process ID, and does not overwrite one. Old dumps would fill the node's disk, and block a
 # new dump when an ID recurs.
 keep_newest_heap_dump() {
-  local dump kept=${ZOO_LOG_DIR:-/logs}/last-crash.hprof
+  local dump kept=${ZOO_LOG_DIR:-/logs}/$HEAP_DUMP_NAME
   for dump in "${kept%/*}"/java_pid*.hprof; do
     if [[ $dump -nt $kept ]]; then mv -f "$dump" "$kept"; else rm -f "$dump"; fi
   done
@@ -113,7 +114,7 @@ run_server() {
   if needs_graceful_exit; then
     signal=TERM
   fi
-  rm -f "$QUORATE_RUN_DIR/quorate-exiting"
+  rm -f "$EXITING_MARKER"
   trap 'stop_server "$signal"' TERM INT HUP
   keep_newest_heap_dump || true
   # By default zkServer.sh kills the JVM when the heap is full, and the exit code would then not show the cause.

@@ -1,13 +1,16 @@
-# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# shellcheck shell=bash
 # Sourced by start.sh. Sets old data aside instead of deleting it, puts it back for a recovery, and deletes it when it is no
-# longer needed. `kubectl zk` also sources this file, to call find_log_folder.
+# longer needed. `kubectl zk` also sources this file, to call find_log_folder. It sets only $data and $log, so that function
+# must use nothing from other files.
+
+declare id data log conf membership volumes set_aside_time # set by start.sh
 
 # ---- setting data aside ----------------------------------------------------------------------------------------------
 
 # Creates a folder that no earlier start has used, so that nothing is ever overwritten.
 set_aside_folder() {
   local base number=1 folder
-  base=$1/set-aside-$set_aside_time
+  base=$1/$SET_ASIDE_PREFIX$set_aside_time
   folder=$base
   while [[ -e $folder ]]; do
     number=$((number + 1))
@@ -20,10 +23,10 @@ set_aside_folder() {
 # The server id is set aside too if the data is foreign.
 set_aside() {
   local foreign=$1 volume item folder moved
-  rm -f "$conf/zoo.cfg" "$conf/zoo.cfg.tmp" # generated at each start, and contains a secret
+  rm -f "$GENERATED_ZOO_CFG" "$GENERATED_ZOO_CFG.tmp" # generated at each start, and contains a secret
   for volume in "${volumes[@]}"; do
     moved=()
-    for item in version-2 conf ${foreign:+myid}; do
+    for item in version-2 conf ${foreign:+"$MYID_NAME"}; do
       if [[ -e $volume/$item ]]; then
         moved+=("$volume/$item")
       fi
@@ -49,7 +52,7 @@ wait_until_replacement_serves() {
     return 0
   fi
   say "server.$id keeps its data until ${server%%=*} serves the restored or recovered data"
-  write_atomically "$QUORATE_RUN_DIR/quorate-awaited-history" <<<"$history" # `kubectl zk recover` reads this
+  write_atomically "$AWAITED_HISTORY" <<<"$history" # `kubectl zk recover` reads this
   until serves "$server"; do
     sleep 0.5
     if [[ $(<"$membership") != "$server" || $(desired_history) != "$history" ]]; then
@@ -85,7 +88,7 @@ has_snapshot() {
 # Prints the names of the folders that contain a database, on one line.
 list_set_aside_databases() {
   local folder
-  for folder in "$data"/set-aside-*; do
+  for folder in "$data/$SET_ASIDE_PREFIX"*; do
     if has_snapshot "$folder"; then
       printf '%s\n' "${folder##*/}"
     fi
@@ -114,15 +117,15 @@ find_log_folder() {
 use_set_aside_database() {
   local folder=$data/$1 log_folder
   log_folder=$(find_log_folder "$1")
-  if [[ $(first_line "$folder/used-by") != "$(desired_history)" ]]; then
+  if [[ $(first_line "$folder/$USED_BY_NAME") != "$(desired_history)" ]]; then
     if [[ $1 == */* || -z $log_folder ]] || ! has_snapshot "$folder"; then
       refuse "$NOBODY_TO_JOIN" "the recovery names $folder, which has no snapshot or no transaction log folder. Nothing was changed." \
         "To salvage a snapshot, see docs/how-to/disaster-recovery.md. $(recovery_advice)"
     fi
-    write_durably "$folder/used-by" <<<"$(desired_history)"
+    write_durably "$folder/$USED_BY_NAME" <<<"$(desired_history)"
   fi
   # All attempts name their folders after the first one, so that find_log_folder can match the folders of the two volumes.
-  set_aside_time=$(date -u -r "$folder/used-by" +%Y%m%dT%H%M%SZ)
+  set_aside_time=$(date -u -r "$folder/$USED_BY_NAME" +%Y%m%dT%H%M%SZ)
   if [[ -n $log_folder ]]; then
     swap_database "$log_folder"
   fi
@@ -161,11 +164,11 @@ recovery_advice() {
 # this file.
 mark_as_not_served() {
   mkdir -p "$conf"
-  write_durably "$conf/not-served-yet" </dev/null
+  write_durably "$NOT_SERVED_MARKER" </dev/null
 }
 
 has_served() {
-  has_database && [[ ! -e $conf/not-served-yet ]]
+  has_database && [[ ! -e $NOT_SERVED_MARKER ]]
 }
 
 free_percent() {
@@ -181,7 +184,7 @@ prune_set_aside_folders() {
   fi
   printf -v now '%(%s)T' -1
   for volume in "${volumes[@]}"; do
-    for folder in "$volume"/set-aside-*; do # sorted by name, so the oldest comes first
+    for folder in "$volume/$SET_ASIDE_PREFIX"*; do # sorted by name, so the oldest comes first
       if [[ ! -w $folder ]]; then
         continue
       fi
@@ -205,7 +208,7 @@ make_room_for_history() {
     return 0
   fi
   needed=$(du -sk "$data/version-2" | tr -dc '0-9\t' | cut -f 1)
-  for folder in "$data"/set-aside-*; do # sorted by name, so the oldest comes first
+  for folder in "$data/$SET_ASIDE_PREFIX"*; do # sorted by name, so the oldest comes first
     if ! lacks_kibibytes "$needed"; then
       return 0
     fi

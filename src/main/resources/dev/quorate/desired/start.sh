@@ -19,7 +19,7 @@ shopt -s nullglob
 
 readonly BAD_ENVIRONMENT=40 FOREIGN_VOLUME=41 BAD_MEMBERSHIP=42 NOBODY_TO_JOIN=43
 readonly NAME_UNRESOLVED=44 WRITE_FAILED=45 BAD_CONFIGURATION=46 DISK_WIPED=47 CONFIRMED_EMPTY=48
-readonly KEPT_DYNAMIC_CONFIGS=5 KEPT_DAYS=7 MIN_FREE_PERCENT=10 FIRST_OBSERVER_ID=101
+readonly KEPT_DAYS=7 MIN_FREE_PERCENT=10 FIRST_OBSERVER_ID=101
 
 say() {
   printf 'quorate: %s\n' "$*"
@@ -39,8 +39,8 @@ command_failed() {
     "Free disk space or repair the volume; the container restarts automatically."
 }
 
-# Sets the globals. A sourced file declares those that it reads, so that ShellCheck finds any other unassigned variable. Only
-# set_aside_time changes later; see use_set_aside_database.
+# Sets the globals, except for the paths in files.sh. A sourced file declares those that it reads, so that ShellCheck finds any
+# other unassigned variable. Only set_aside_time changes later; see use_set_aside_database.
 read_environment() {
   local name
   for name in POD_NAME QUORATE_DOMAIN QUORATE_ID_OFFSET QUORATE_CLIENT_PORT QUORATE_DATA_DIR \
@@ -58,14 +58,7 @@ read_environment() {
   id=$((10#${BASH_REMATCH[1]} + 10#$QUORATE_ID_OFFSET))
   address=${POD_IP:-}
   own_name=$POD_NAME.$QUORATE_DOMAIN
-  data=$QUORATE_DATA_DIR
-  log=${QUORATE_DATA_LOG_DIR:-$data}
-  conf=$data/conf
-  record=$conf/started-as
   membership=$QUORATE_MEMBERSHIP_DIR/servers
-  bootstrapped_marker=$QUORATE_RUN_DIR/quorate-bootstrapped
-  wipe_reported_marker=$QUORATE_RUN_DIR/quorate-wipe-told
-  quarantine_marker=$QUORATE_RUN_DIR/quorate-quarantined
   set_aside_time=$(date -u +%Y%m%dT%H%M%SZ)
   volumes=("$data")
   if [[ $log != "$data" ]]; then
@@ -97,8 +90,8 @@ check_mounts() {
 write_identity() {
   local volume
   for volume in "${volumes[@]}"; do
-    if [[ $(first_word "$volume/myid") != "$id" ]]; then
-      write_durably "$volume/myid" <<<"$id"
+    if [[ $(first_word "$volume/$MYID_NAME") != "$id" ]]; then
+      write_durably "$volume/$MYID_NAME" <<<"$id"
     fi
   done
 }
@@ -127,91 +120,21 @@ write_durably() {
 }
 
 recorded_state() {
-  if [[ -r $record ]]; then
-    sed -n "s/^state=//p" "$record"
+  if [[ -r $START_RECORD ]]; then
+    sed -n "s/^state=//p" "$START_RECORD"
   fi
 }
 
 write_record() {
   if [[ $(recorded_state) != "$1" ]]; then
-    printf 'state=%s\n' "$1" | write_durably "$record"
+    printf 'state=%s\n' "$1" | write_durably "$START_RECORD"
   fi
 }
 
 forget_marker() {
   local volume
   for volume in "${volumes[@]}"; do
-    rm -f "$volume/initialize"
-  done
-}
-
-# ---- dynamic configuration files -------------------------------------------------------------------------------------
-
-# A client port must have at least four digits, so that a truncated file never looks complete. A final newline cannot serve as
-# the check, because ZooKeeper writes none. From 3.10 on, a line may have two client ports.
-readonly SERVER='server\.(0|[1-9][0-9]*)=[^;[:space:]]+:[0-9]+:[0-9]+:(participant|observer)'
-readonly CLIENT_PORTS=';([^;[:space:]]*;)?([^;[:space:]]+:)?[0-9]{4,5}'
-
-is_complete() {
-  local line=$SERVER$CLIENT_PORTS
-  if may_lack_client_ports; then
-    line+="|$SERVER;?"
-  fi
-  [[ -r $1 ]] && ! grep -aqvxE "$line" "$1" && grep -aqE ':participant(;|$)' "$1"
-}
-
-names_me() {
-  grep -q "^server\.$id=" "$1"
-}
-
-servers_of() {
-  sed -n 's/^server\.\([0-9]*\)=.*:\([a-z]*\)\(;.*\)\{0,1\}$/\1 \2/p' "$1" | sed 's/ participant//; s/ observer/ (observer)/' | paste -sd, | sed 's/,/, /g'
-}
-
-# Prints the versions of the dynamic configuration files that ZooKeeper wrote, newest first. A version is a hexadecimal number
-# of up to 64 bits.
-list_versions() {
-  local file version padded
-  for file in "$conf"/zoo.cfg.dynamic.*; do
-    version=${file##*.}
-    if [[ $version =~ ^[0-9a-f]{1,16}$ ]]; then
-      printf -v padded '%16s' "$version"
-      printf '%s %s\n' "${padded// /0}" "$version"
-    fi
-  done | LC_ALL=C sort -r | sed 's/.* //'
-}
-
-newest_complete_list() {
-  local version
-  for version in $(list_versions); do
-    if is_complete "$conf/zoo.cfg.dynamic.$version"; then
-      printf '%s' "$conf/zoo.cfg.dynamic.$version"
-      return
-    fi
-  done
-}
-
-set_aside_incomplete_configs() {
-  local list=$1 version folder=
-  for version in $(list_versions); do
-    if [[ $conf/zoo.cfg.dynamic.$version == "$list" ]]; then
-      break
-    fi
-    if [[ -z $folder ]]; then
-      folder=$(set_aside_folder "$data")
-    fi
-    mv "$conf/zoo.cfg.dynamic.$version" "$folder/"
-    say "the dynamic configuration zoo.cfg.dynamic.$version is incomplete; moved it to $folder"
-  done
-}
-
-prune_dynamic_configs() {
-  local version kept=0
-  for version in $(list_versions); do
-    kept=$((kept + 1))
-    if ((kept > KEPT_DYNAMIC_CONFIGS)); then
-      rm -f "$conf/zoo.cfg.dynamic.$version"
-    fi
+    rm -f "$volume/$INITIALIZE_NAME"
   done
 }
 
@@ -264,7 +187,7 @@ find_bootstrap_blocker() {
     printf '%s' "the ensemble has already formed"
   elif ! grep -q "^server\.$id=.*:participant;" "$membership"; then
     printf '%s' "the initial membership list does not contain server.$id as a voter"
-  elif [[ -e $bootstrapped_marker && $(recorded_state) != bootstrap ]]; then
+  elif [[ -e $BOOTSTRAPPED_MARKER && $(recorded_state) != bootstrap ]]; then
     printf '%s' "the volume was wiped after this pod bootstrapped"
   elif [[ -n $(list_versions) ]]; then
     printf '%s' "this volume has been part of a formed ensemble"
@@ -276,7 +199,7 @@ start_member() {
   local list=$1 recorded_id=$2 foreign=$3 digest=$4 problem
   if is_adopted_volume "$recorded_id" "$foreign"; then
     take_up_adopted_volume
-    list=$conf/zoo.cfg.dynamic
+    list=$DYNAMIC_CONFIG
   else
     problem=$(find_volume_problem "$list" "$recorded_id" "$foreign")
     if [[ -n $problem ]]; then
@@ -287,7 +210,7 @@ start_member() {
       restart_member "$list"
     else
       bootstrap_or_join "$recorded_id" "$foreign" "$problem"
-      list=$conf/zoo.cfg.dynamic
+      list=$DYNAMIC_CONFIG
     fi
   fi
   configure_and_run_server "$list" "$digest"
@@ -321,7 +244,7 @@ restart_member() {
   prune_set_aside_folders
   purge_if_full
   forget_marker
-  rm -f "$conf/zoo.cfg.dynamic"
+  rm -f "$DYNAMIC_CONFIG"
   write_record member
   say "server.$id restarts as a member: its data is complete and it is in the membership list; using ${list##*/} with servers $(servers_of "$list")"
 }
@@ -331,12 +254,12 @@ restart_member() {
 set_aside_but_keep_accepted_epoch() {
   local foreign=$1 epoch=
   if copied_from_this_cluster; then
-    epoch=$(first_word "$data/version-2/acceptedEpoch")
+    epoch=$(first_word "$ACCEPTED_EPOCH")
   fi
   set_aside "$foreign"
   if [[ $epoch =~ ^[0-9]+$ ]]; then
     mkdir "$data/version-2"
-    write_durably "$data/version-2/acceptedEpoch" <<<"$epoch"
+    write_durably "$ACCEPTED_EPOCH" <<<"$epoch"
   fi
 }
 
@@ -351,11 +274,11 @@ bootstrap() {
   fi
   write_identity
   write_record bootstrap
-  : >"$bootstrapped_marker"
-  write_durably "$conf/zoo.cfg.dynamic" <"$membership"
+  : >"$BOOTSTRAPPED_MARKER"
+  write_durably "$DYNAMIC_CONFIG" <"$membership"
   forget_marker
-  : >"$log/initialize" # ZooKeeper looks for this marker next to the transaction log, and removes it when it loads the database
-  say "initial configuration: servers $(servers_of "$conf/zoo.cfg.dynamic"); an empty database is allowed for this start only"
+  : >"$log/$INITIALIZE_NAME" # ZooKeeper looks for this marker next to the transaction log, and removes it when it loads the database
+  say "initial configuration: servers $(servers_of "$DYNAMIC_CONFIG"); an empty database is allowed for this start only"
 }
 
 refuse_without_other_voter() {
@@ -365,7 +288,7 @@ refuse_without_other_voter() {
       "Nothing was changed. A recovery cannot use this member. Restore its log volume or a backup, recover from a different" \
       "member, or salvage a snapshot; see docs/how-to/disaster-recovery.md."
   fi
-  if [[ ${QUORATE_ADOPTED:-} == true && ! -e $record ]]; then
+  if [[ ${QUORATE_ADOPTED:-} == true && ! -e $START_RECORD ]]; then
     adoption_advice="First check that spec.adopt.subPath is the directory of the volume that contains version-2. "
   fi
   refuse "$NOBODY_TO_JOIN" "$volume_problem, $bootstrap_blocker, and there is no other voter to copy the data from." \
@@ -388,8 +311,8 @@ join() {
   if can_resume_join "$recorded_id" "$foreign"; then
     say "keeping the data that was already copied, and rebuilding the dynamic configuration"
     prune_set_aside_folders
-    if [[ -e $conf/zoo.cfg.dynamic.next ]] && ! names_me "$conf/zoo.cfg.dynamic.next"; then
-      rm -f "$conf/zoo.cfg.dynamic.next"
+    if [[ -e $DYNAMIC_CONFIG.next ]] && ! names_me "$DYNAMIC_CONFIG.next"; then
+      rm -f "$DYNAMIC_CONFIG.next"
     fi
   else
     set_aside "$foreign"
@@ -400,8 +323,8 @@ join() {
   write_record joiner
   write_cluster_uid
   write_history
-  joiner_dynamic_config | write_durably "$conf/zoo.cfg.dynamic"
-  say "configuration for joining: servers $(servers_of "$conf/zoo.cfg.dynamic")"
+  joiner_dynamic_config | write_durably "$DYNAMIC_CONFIG"
+  say "configuration for joining: servers $(servers_of "$DYNAMIC_CONFIG")"
 }
 
 # Reports a wiped disk through the exit code, which Kubernetes records and the operator reads. The four-letter word commands
@@ -411,18 +334,18 @@ report_wipe_once() {
   if ! grep -q "^server\.$id=.*:participant;" "$membership"; then
     return 0
   fi
-  if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") != true && ! -e $bootstrapped_marker ]]; then
+  if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") != true && ! -e $BOOTSTRAPPED_MARKER ]]; then
     return 0
   fi
   if is_late_for_bootstrap; then
-    : >"$bootstrapped_marker" # so that a later wipe is reported
+    : >"$BOOTSTRAPPED_MARKER" # so that a later wipe is reported
     return
   fi
-  if [[ -e $wipe_reported_marker ]]; then
-    rm -f "$wipe_reported_marker" # so that a later wipe is reported too
+  if [[ -e $WIPE_REPORTED_MARKER ]]; then
+    rm -f "$WIPE_REPORTED_MARKER" # so that a later wipe is reported too
     return
   fi
-  : >"$wipe_reported_marker"
+  : >"$WIPE_REPORTED_MARKER"
   say "server.$id is a voter, but $volume_problem. Nothing was changed. The container restarts and joins as an observer;" \
     "it votes again after it has synced with the leader. Do not restart other members until then."
   exit "$DISK_WIPED"
@@ -430,7 +353,7 @@ report_wipe_once() {
 
 # The other voters of a new ensemble have formed the quorum without this one, whose volume has never had data.
 is_late_for_bootstrap() {
-  [[ ${QUORATE_BOOTSTRAP:-} == true && -n ${QUORATE_BOOTSTRAP_DIR:-} && $(answer) == true && ! -e $bootstrapped_marker ]]
+  [[ ${QUORATE_BOOTSTRAP:-} == true && -n ${QUORATE_BOOTSTRAP_DIR:-} && $(answer) == true && ! -e $BOOTSTRAPPED_MARKER ]]
 }
 
 # A joining member keeps the data that it has copied as long as both of its volumes still have their part. The membership list
@@ -468,11 +391,11 @@ joiner_dynamic_config() {
 
 # The operator lists the members whose data differs from that of the majority. A joining member has new data.
 check_quarantine() {
-  rm -f "$quarantine_marker"
+  rm -f "$QUARANTINE_MARKER"
   if [[ $(recorded_state) == joiner ]] || ! grep -qs "^$id=" "$QUORATE_MEMBERSHIP_DIR/quarantine"; then
     return 0
   fi
-  : >"$quarantine_marker"
+  : >"$QUARANTINE_MARKER"
   say "server.$id is quarantined and rejects all clients, because its data differs from that of the majority"
 }
 
@@ -482,11 +405,11 @@ write_configuration() {
   if [[ -O $conf ]]; then
     chmod 700 "$conf"
   fi
-  rm -f "$conf/zoo.cfg.tmp"
+  rm -f "$GENERATED_ZOO_CFG.tmp"
   (
     umask 077
     {
-      if [[ -e $quarantine_marker ]]; then
+      if [[ -e $QUARANTINE_MARKER ]]; then
         grep -v '^observerMasterPort=' "$QUORATE_CONFIG_DIR/zoo.cfg" # no observer may sync from this member
       else
         cat "$QUORATE_CONFIG_DIR/zoo.cfg"
@@ -507,14 +430,14 @@ write_configuration() {
       client_port_configuration "$list"
       sync_configuration
       # With a negative number of tokens, the server rejects every session, but still votes and answers four-letter words.
-      if [[ -e $quarantine_marker ]]; then
+      if [[ -e $QUARANTINE_MARKER ]]; then
         printf '%s\n' connection_throttle_tokens=-1 quorate.quarantined=true
       fi
       printf '%s\n' "DigestAuthenticationProvider.superDigest=$digest"
       printf '%s\n' "dynamicConfigFile=$list" # last line: the previous operator expects it there if an adoption is rolled back
-    } | write_atomically "$conf/zoo.cfg"
+    } | write_atomically "$GENERATED_ZOO_CFG"
   )
-  write_atomically "$conf/logback.xml" <"$QUORATE_CONFIG_DIR/logback.xml"
+  write_atomically "$LOGBACK_COPY" <"$QUORATE_CONFIG_DIR/logback.xml"
 }
 
 resolve_addresses() {
@@ -580,7 +503,7 @@ main() {
   check_access
   wait_for_current_history
   give_id_to_standalone_volume
-  recorded_id=$(first_word "$data/myid")
+  recorded_id=$(first_word "$data/$MYID_NAME")
 
   for volume in "${volumes[@]}"; do
     finding=$(find_foreign_id "$volume")
@@ -608,6 +531,10 @@ main() {
   start_member "$list" "$recorded_id" "$foreign" "$digest"
 }
 
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/files.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/dynamic-config.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/client-port.sh"
 # shellcheck source-path=SCRIPTDIR

@@ -64,6 +64,8 @@ public record MemberScripts(
             "certificates.sh",
             "client-port.sh",
             "clients.sh",
+            "dynamic-config.sh",
+            "files.sh",
             "foreign-data.sh",
             "relay.pl",
             "server.sh",
