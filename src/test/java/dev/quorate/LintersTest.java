@@ -35,6 +35,15 @@ class LintersTest {
   }
 
   @Test
+  void relayCompilesWithoutWarnings() throws Exception {
+    var script = "src/main/resources/dev/quorate/desired/relay.pl";
+    var perl = new ProcessBuilder("perl", "-wc", script).redirectErrorStream(true);
+    perl.environment().put("LC_ALL", "C");
+
+    assertThat(perl.start().getInputStream()).hasContent(script + " syntax OK\n");
+  }
+
+  @Test
   void everyWorkflowPassesActionlint() throws Exception {
     assertNoFindings("actionlint", List.of("-shellcheck=" + linters.resolve("shellcheck")));
   }
