@@ -33,15 +33,15 @@ class AllFeaturesSimulationTest {
           "AddressDriftRule",
           "VolumeExpansionRule",
           "QuarantineRule",
-          "waitForRepair",
+          "DivergenceGate.waitForRepair",
           "SpreadVotersRule",
           "SuperuserSecretRule",
           "CertificateRule",
           "AuthRule",
           "UnmanagedServerRule",
           "StorageClassMismatchRule",
-          "warnIfCaLost",
-          "warnIfRestoreSkipped");
+          "CertificateRule.warnIfCaLost",
+          "RestoreConflictCheck.warnIfRestoreSkipped");
 
   private final SimOperator simOperator = new SimOperator(Set.of());
 

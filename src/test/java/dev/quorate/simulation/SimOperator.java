@@ -348,6 +348,7 @@ final class SimOperator {
     }
     var changed =
         new Plan(
+            plan.outcome(),
             plan.stage(),
             actions,
             plan.blockers(),

@@ -27,6 +27,7 @@ public final class Plans {
   public static Plan of(
       Reason stage, Duration requeueDelay, List<Action> actions, Blocker... blockers) {
     return new Plan(
+        Plan.Outcome.RULES_EVALUATED,
         new Stage(stage, "…"),
         actions,
         List.of(blockers),

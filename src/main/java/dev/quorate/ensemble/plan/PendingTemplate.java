@@ -55,6 +55,14 @@ public record PendingTemplate(
         .isPresent();
   }
 
+  /**
+   * Whether the result would delete a StatefulSet, and with it the only copy of a held template.
+   */
+  public static boolean wouldLoseTemplate(PlanInput input, RuleResult result) {
+    return result instanceof RuleResult.Act(_, Action.OrphanPods orphan)
+        && of(input, input.roleOf(orphan.statefulSet())).isPresent();
+  }
+
   /** Whether the API server refuses to create a pod from the live template. */
   public boolean isRejectedByApiServer() {
     return expectedMembers().anyMatch(member -> new ReturningMember(this, member).isRejected());

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * The planner's decision for one reconciliation: the actions to execute, and the reasons why the
  * remaining work waits.
  *
+ * @param outcome how far the planning got
  * @param stage the overall state of the ensemble, such as restarting members; provides the reason
  *     of the Ready condition
  * @param actions in execution order; at most one is disruptive (invariant I1)
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param rejectionPolicy how to continue if the API server rejects a write
  */
 public record Plan(
+    Outcome outcome,
     Stage stage,
     List<Action> actions,
     List<Blocker> blockers,
@@ -54,12 +56,18 @@ public record Plan(
     return blockers.stream().anyMatch(b -> b.reason() == Reason.WAITING_FOR_TURN);
   }
 
+  /** Returns a copy that names the check which ended the planning before the rules. */
+  public Plan endedBy(String check) {
+    return copy(stage.withDecidedBy(List.of(check)), actions, blockers);
+  }
+
   public Plan withoutActions() {
     return copy(stage, List.of(), blockers).with(RejectionPolicy.STOP);
   }
 
   public Plan withPendingSteps(Probed<Optional<PendingSteps>> steps) {
     return new Plan(
+        outcome,
         stage,
         actions,
         blockers,
@@ -80,6 +88,7 @@ public record Plan(
 
   private Plan with(RejectionPolicy other) {
     return new Plan(
+        outcome,
         stage,
         actions,
         blockers,
@@ -114,6 +123,7 @@ public record Plan(
 
   private Plan copy(Stage newStage, List<Action> newActions, List<Blocker> newBlockers) {
     return new Plan(
+        outcome,
         newStage,
         newActions,
         newBlockers,
@@ -128,7 +138,9 @@ public record Plan(
   /** Returns a copy with the note appended to the stage message, if the ensemble is ready. */
   public Plan withReadyNote(String note) {
     var newStage =
-        stage.isReady() ? new Stage(stage.reason(), stage.message() + "; " + note) : stage;
+        stage.isReady()
+            ? new Stage(stage.reason(), stage.message() + "; " + note, stage.decidedBy())
+            : stage;
     return copy(newStage, actions, blockers);
   }
 
@@ -153,5 +165,23 @@ public record Plan(
     public RejectionPolicy {
       fallbackExpansions = List.copyOf(fallbackExpansions);
     }
+  }
+
+  /** How far the planning got. */
+  public enum Outcome {
+    /** The spec is applied, and the rules have chosen the next step, if there is one. */
+    RULES_EVALUATED,
+    /** {@code spec.paused} is true. */
+    PAUSED,
+    /** The plan only prepares an adoption. */
+    PREPARING_ADOPTION,
+    /** The spec must not be applied, so the plan has no actions. */
+    PRECONDITION_FAILED,
+    /** The spec must not be applied, but members are still repaired. */
+    REPAIRS_ONLY,
+    /** The planner has failed, or a check that needs API requests has rejected its plan. */
+    DISCARDED,
+    /** The plan only maintains the last accepted spec. */
+    UPKEEP
   }
 }

@@ -116,6 +116,11 @@ public record PlanInput(
     return state.member(id).pod();
   }
 
+  /** Returns the role of the members that the StatefulSet with this name runs. */
+  public Role roleOf(String statefulSet) {
+    return statefulSet.equals(names().observersStatefulSet()) ? Role.OBSERVER : Role.VOTER;
+  }
+
   public boolean isLeader(MemberId id) {
     return state.quorum().knownLeader().equals(Optional.of(id));
   }

@@ -4,6 +4,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of evaluating one {@link PlanningRule}. There are six outcomes: the rule does not
@@ -33,12 +34,14 @@ public sealed interface RuleResult {
    * @param until when to reconcile again
    */
   record Held(Stage stage, List<Blocker> blockers, Instant until) implements RuleResult {
-    public static Held of(Disrupt disruption, DisruptionBlocker disruptionBlocker) {
+    /** Holds a disruption back at the gate with the given name. */
+    public static Held of(Disrupt disruption, String gate, DisruptionBlocker disruptionBlocker) {
       var blocker = disruptionBlocker.blocker();
       return new Held(
           new Stage(
               blocker.reason(),
-              "%s; next: %s".formatted(blocker.fullMessage(), disruption.stage().message())),
+              "%s; next: %s".formatted(blocker.fullMessage(), disruption.stage().message()),
+              Stream.concat(disruption.stage().decidedBy().stream(), Stream.of(gate)).toList()),
           List.of(blocker),
           disruptionBlocker.until());
     }

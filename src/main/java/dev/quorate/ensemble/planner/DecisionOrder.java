@@ -3,9 +3,14 @@ package dev.quorate.ensemble.planner;
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Named;
+import dev.quorate.ensemble.plan.NamedRule;
+import dev.quorate.ensemble.plan.PendingStep;
+import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
+import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.adoption.AdoptionRule;
 import dev.quorate.ensemble.planner.auth.AuthPreconditions;
@@ -51,119 +56,260 @@ import dev.quorate.ensemble.planner.volume.VolumeExpansionRule;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Lists every check that can make the operator wait, in the order in which the {@link Planner}
- * evaluates them. Start here to find out why an ensemble shows a blocker.
+ * Lists every check that can make the operator wait, and the exemptions from it, in the order of
+ * evaluation. The debug log shows the names of those that decided a plan as {@code decidedBy}.
  *
  * <ol>
- *   <li>{@link #earlyExit} and {@link #PRECONDITIONS}: if one applies, no rule is evaluated and the
- *       desired objects are not applied. {@link RepairsOnly} is the exception.
- *   <li>{@link #RULES}: the first rule that acts or waits decides the plan.
- *   <li>{@link #RESTART_GATES}: a rule that wants to restart a member waits for the first gate that
- *       is closed.
- *   <li>{@link #DISRUPTION_POLICY}: a safe action that disturbs a serving member is held if the
- *       policy does not allow it yet.
+ *   <li>{@link #earlyExit} and {@link #PRECONDITIONS}: if one applies, the spec is not applied.
+ *       After a failed precondition, {@code UpkeepStep} maintains the last accepted spec.
+ *   <li>{@link #RULES}: the first rule that acts, waits or reports decides the plan.
+ *   <li>{@link #RESTART_GATE}: a rolling restart waits for the first check that fails. The rules
+ *       themselves check {@code spec.rollout.paused}, which holds only planned restarts.
+ *   <li>{@link #GUARDS} can change the result of any rule.
+ *   <li>{@link #DISRUPTION_POLICY} holds back a {@link RuleResult.Disrupt} at its first closed
+ *       gate. Later rules may then heal a member or finish an operation, but start no disruption.
+ *       Before them, {@code JoinQueueSteps.removeWaitingPods} removes pods that wait to join,
+ *       unless the hold is for a change slot or there are fewer than three voters.
+ *   <li>{@code UrgentExpansion} replaces a wait or a hold with a requested volume expansion, if all
+ *       voters are synced and the policy allows the expansion.
+ *   <li>{@link TemplateHold} keeps a new pod template out of the StatefulSet until the result needs
+ *       it, and then delays that result until the template is in effect. It releases a template
+ *       early if the live one cannot start pods, or if members are down or stopped and nothing
+ *       could hold the change back. A rejected dry run prevents any release. {@code
+ *       PendingTemplate} exempts reverts, bootstraps, restores, the start of an adoption, and the
+ *       first observers.
+ *   <li>{@code JoinQueueSteps.afterPreviousJoinIsRecorded} delays the next join by one
+ *       reconciliation.
+ *   <li>{@code PlanStep} adds the checks that need API requests or shared state. It plans again
+ *       after requesting a change slot, and after a rejected dry run of the new pod. It discards
+ *       the plan if a destructive request cannot be recorded ({@code RequestStep.recordPlan}), or
+ *       if a recreated ensemble lacks its SASL logins ({@code
+ *       AffectedUserFinder.findMissingLogins}).
+ *   <li>{@code PlanExecutor} skips a disruptive action if the state has changed (invariant I8), or
+ *       if the remaining voters fail the write check (invariant I1).
  * </ol>
  *
- * <p>Two more checks need API requests, so {@code ClusterReconciler} applies them to the finished
- * plan: a destructive request must be recorded, and a recreated ensemble must have its SASL logins.
+ * <p>{@link RoutineActions}, {@code AutomaticExpansion} and {@code EvictionPause} disturb no
+ * member, so no gate holds them back. Only pruning and the deletion of PVCs wait until no rule acts
+ * or waits. {@code Planner.withTemporaryThirdVoter} and {@code LogFileSizes} adjust the spec before
+ * step 1, and {@code NextTlsStage} and {@code NextAuthStage} decide which stage of it is desired.
  */
 final class DecisionOrder {
+  private static final Set<Reason> SCALING = Set.of(Reason.ADDING_MEMBER, Reason.REMOVING_MEMBER);
+
   /** Step 1: conflicts that make even the ordinary objects of an ensemble unsafe to apply. */
-  private static final List<Function<PlanInput, List<Blocker>>> PRECONDITIONS =
+  private static final List<Named<Function<PlanInput, List<Blocker>>>> PRECONDITIONS =
       List.of(
           // First, because the other checks identify the PVCs by the server IDs in the spec.
-          RetainedDataCheck::findBlockers,
-          input ->
-              RestoreConflictCheck.findConflicts(
-                  input.ensemble(), input.state(), input.formationState()),
-          input -> ServerLineCompatibility.findBlockers(input.ensemble(), input.state()),
-          input ->
-              NameConflictCheck.findConflicts(input.ensemble(), input.state(), ownedObjects(input)),
-          input -> StaleAddressCheck.findBlockers(input.ensemble(), input.state()),
-          DecisionOrder::changedVolumeLayout,
-          AuthPreconditions::findBlockers);
+          new Named<>("RetainedDataCheck", RetainedDataCheck::findBlockers),
+          new Named<>(
+              "RestoreConflictCheck",
+              input ->
+                  RestoreConflictCheck.findConflicts(
+                      input.ensemble(), input.state(), input.formationState())),
+          new Named<>(
+              "ServerLineCompatibility",
+              input -> ServerLineCompatibility.findBlockers(input.ensemble(), input.state())),
+          new Named<>(
+              "NameConflictCheck",
+              input ->
+                  NameConflictCheck.findConflicts(
+                      input.ensemble(), input.state(), ownedObjects(input))),
+          new Named<>(
+              "StaleAddressCheck",
+              input -> StaleAddressCheck.findBlockers(input.ensemble(), input.state())),
+          new Named<>("DecisionOrder.changedVolumeLayout", DecisionOrder::changedVolumeLayout),
+          // Exempt: repairs while the removal of SASL waits for clients (RepairsOnly).
+          // Last, because those repairs rely on all the other preconditions.
+          new Named<>("AuthPreconditions", AuthPreconditions::findBlockers));
 
-  /** Step 3. It is declared before the rules because they use it. */
-  private static final List<RestartGate.Check> RESTART_GATES =
-      List.of(
-          (input, _) -> MemberAvailability.unsyncedVoter(input),
-          MemberAvailability::unreadyVoter,
-          (input, _) -> MemberAvailability.unavailableObserver(input),
-          (input, _) -> ClientReconnectCheck.findBlocker(input),
-          PlaintextClientCheck::findBlocker,
-          SaslClientCheck::findBlocker,
-          CanaryCheck::findBlocker,
-          DnsCacheGuard::findBlocker);
+  private static final Named<RestartGate.Check> VOTERS_SYNCED =
+      new Named<>(
+          "MemberAvailability.unsyncedVoter",
+          (input, _) -> MemberAvailability.unsyncedVoter(input));
 
-  private static final PlanningRule ROLLING_RESTART =
-      new RollingRestartRule(new RestartGate(RESTART_GATES));
+  /**
+   * Step 3, declared before the rules because they use it. All checks must pass, so the order
+   * decides which one is reported: members come first, because their absence also unsettles
+   * clients. Healing, quarantine, data repair, adoption, migration and the password change of a
+   * joining member delete pods without this gate.
+   */
+  private static final RestartGate RESTART_GATE =
+      new RestartGate(
+          List.of(
+              VOTERS_SYNCED,
+              // Exempt: the member to restart, if it serves no clients.
+              new Named<>("MemberAvailability.unreadyVoter", MemberAvailability::unreadyVoter),
+              // Exempt: an unsynced observer, while every voter rejects the superuser password.
+              new Named<>(
+                  "MemberAvailability.unavailableObserver",
+                  (input, _) -> MemberAvailability.unavailableObserver(input)),
+              // Has a time limit. Precedes the next two, which count only connected clients.
+              new Named<>(
+                  "ClientReconnectCheck", (input, _) -> ClientReconnectCheck.findBlocker(input)),
+              // An annotation overrides each of these two.
+              new Named<>("PlaintextClientCheck", PlaintextClientCheck::findBlocker),
+              new Named<>("SaslClientCheck", SaslClientCheck::findBlocker),
+              // Exempt: observers, rollbacks, an unchanged revision, and an accepted canary.
+              new Named<>("CanaryCheck", CanaryCheck::findBlocker),
+              // Exempt: stable addresses, no clients, and the only serving member of a role.
+              // Last, so that this short wait hides no blocker that needs the user.
+              new Named<>("DnsCacheGuard", DnsCacheGuard::findBlocker)),
+          // An observer that is not synced serves no clients, so only these checks apply to it.
+          List.of(VOTERS_SYNCED, new Named<>("RestartGate.terminating", RestartGate::terminating)));
+
+  private static final PlanningRule ROLLING_RESTART = new RollingRestartRule(RESTART_GATE);
 
   /** Step 2: first quorum and repairs, then the changes that the user asked for, then notices. */
   static final List<PlanningRule> RULES =
-      Stream.<PlanningRule>of(
-              new AdoptionRule(),
-              new StopEnsembleRule(),
-              new BootstrapRule(),
-              new RecoveryRule(),
-              new NoQuorumRule(),
-              new QuarantineRule(new HealRule()),
-              new TemplateStorageClassRule(),
-              new PasswordRotationRule(ROLLING_RESTART),
-              new ReplaceMemberRule(),
-              new DataRepairRule(),
-              new MigrationRule(),
-              new HealRule(),
-              new OrphanedPodRule(),
-              new UnmanagedVoterRule(new AddMemberRule()),
-              new RemoveMemberRule(),
-              ROLLING_RESTART,
-              new AddMemberRule(),
-              new AddressDriftRule(),
-              new VolumeExpansionRule(),
-              DivergenceGate::waitForRepair,
-              new SpreadVotersRule(new RestartGate(RESTART_GATES)),
-              new SuperuserSecretRule(),
-              new CertificateRule(),
-              new AuthRule(),
-              new UnmanagedServerRule(),
-              new StorageClassMismatchRule(),
-              RecoveryRule::reportIfUnneeded,
-              RestoreTrialRule::evaluate,
-              CertificateRule::warnIfCaLost,
-              RestoreConflictCheck::warnIfRestoreSkipped)
-          .map(PasswordRotationRule::requireAcceptedPassword)
-          .toList();
+      List.of(
+          // First, because the other rules need a StatefulSet that the operator manages.
+          rule(new AdoptionRule()),
+          // These three work without a quorum. A stop also overrides the other two.
+          rule(new StopEnsembleRule()),
+          rule(new BootstrapRule()),
+          rule(new RecoveryRule()),
+          // Every later rule relies on a leader and a committed configuration.
+          rule(new NoQuorumRule()),
+          // Before any rule that lets a member copy the data of a divergent leader (I16).
+          rule(new QuarantineRule(new HealRule())),
+          // Before any rule that creates a PVC, whose class cannot change later.
+          rule(new TemplateStorageClassRule()),
+          // Before the rules that change the membership, which need an accepted password.
+          rule(new PasswordRotationRule(ROLLING_RESTART)),
+          // Both cure voters for which HealRule would wait. The user's request comes first.
+          rule(new ReplaceMemberRule()),
+          rule(new DataRepairRule()),
+          // Blocks the later rules, which would take source servers for unmanaged voters.
+          rule(new MigrationRule()),
+          // These three keep planned changes waiting for the voters (I1) and the pods' owner.
+          rule(new HealRule()),
+          rule(new OrphanedPodRule()),
+          rule(new UnmanagedVoterRule(new AddMemberRule())),
+          // Before the rolling restart, so that no member restarts only to be removed.
+          rule(new RemoveMemberRule()),
+          // Before new members, so that they join servers with the same settings and version.
+          // The rule lists the cases in which it yields to them.
+          rule(ROLLING_RESTART),
+          rule(new AddMemberRule()),
+          // Not urgent: HealRule corrects an address that keeps a voter from syncing.
+          rule(new AddressDriftRule()),
+          // After the changes of members, because it can wait indefinitely. See also step 6.
+          rule(new VolumeExpansionRule()),
+          // After the rules that repair data. Before any report, which lets PVCs be deleted.
+          rule("DivergenceGate.waitForRepair", DivergenceGate::waitForRepair),
+          // The last disruption, because any other restart may already spread the voters.
+          rule(new SpreadVotersRule(RESTART_GATE)),
+          // Notices come last, because they end the evaluation, and must not block any work.
+          rule(new SuperuserSecretRule()),
+          rule(new CertificateRule()),
+          rule(new AuthRule()),
+          rule(new UnmanagedServerRule()),
+          rule(new StorageClassMismatchRule()),
+          rule("RecoveryRule.reportIfUnneeded", RecoveryRule::reportIfUnneeded),
+          rule("RestoreTrialRule", RestoreTrialRule::evaluate),
+          // These two can last indefinitely, and would hide the notices above.
+          rule("CertificateRule.warnIfCaLost", CertificateRule::warnIfCaLost),
+          rule(
+              "RestoreConflictCheck.warnIfRestoreSkipped",
+              RestoreConflictCheck::warnIfRestoreSkipped));
 
-  /** Evaluates the same rules on a projected state, to list the steps that lie ahead. */
+  /** Evaluates steps 2 and 3 on a projected state, to list the steps that lie ahead. */
   static final PlanPreview PREVIEW = new PlanPreview(RULES);
 
+  /** Step 4. Each guard gets the result of the previous one. */
+  static final List<Named<BiFunction<PlanInput, RuleResult, RuleResult>>> GUARDS =
+      List.of(
+          // A StatefulSet is replaced only after a later rule has released its held template.
+          new Named<>(
+              "PendingTemplate.wouldLoseTemplate",
+              (input, result) ->
+                  PendingTemplate.wouldLoseTemplate(input, result)
+                      ? RuleResult.notApplicable()
+                      : result),
+          // Exempt: restores, observers, terminated pods, and data that another voter can send.
+          new Named<>("TerminatingPvcGuard", TerminatingPvcGuard::check),
+          new Named<>("DecisionOrder.exemptTwoVoters", DecisionOrder::exemptTwoVoters));
+
   /**
-   * Step 4: equal data, credentials, timeouts, approval, maintenance window, the restart gates for
-   * replacements, pod admission, concurrency limit.
+   * Step 5. A {@link RuleResult.Act} is exempt from all gates but {@link PodAdmissionGate}. That
+   * covers:
+   *
+   * <ul>
+   *   <li>a stop, a bootstrap, a recovery, a restore, and the replacement of a StatefulSet;
+   *   <li>healing, quarantine, data repair, and the correction of an address or role;
+   *   <li>the restart of a broken member, or of a joining one that has an old superuser password;
+   *   <li>the removal, replacement or resize of a member that does not serve;
+   *   <li>the later steps of an operation on one member, and the transfer of votes in a migration;
+   *   <li>scaling away from two voters ({@link #exemptTwoVoters}).
+   * </ul>
    */
   static final DisruptionPolicy DISRUPTION_POLICY =
       new DisruptionPolicy(
           List.of(
-              DivergenceGate::findDisruptionBlocker,
-              SuperuserSecretRule::findDisruptionBlocker,
-              CertificateRule::findDisruptionBlocker,
-              TimeoutGate::findBlocker,
-              exceptAfterRecovery(new ApprovalGate(PREVIEW)::findBlocker),
-              exceptAfterRecovery(MaintenanceWindowGate::findBlocker),
-              new ReplacementGate(new RestartGate(RESTART_GATES)),
-              PodAdmissionGate::findBlocker,
-              ChangeSlotGate::findBlocker));
+              // These four come first, so that users hear of them before they approve or wait.
+              // Exempt: a divergent member, a replacement in a dispute, and PVC expansions.
+              new Named<>("DivergenceGate", DivergenceGate::findDisruptionBlocker),
+              new Named<>(
+                  "SuperuserSecretRule.findDisruptionBlocker",
+                  SuperuserSecretRule::findDisruptionBlocker),
+              new Named<>(
+                  "CertificateRule.findDisruptionBlocker", CertificateRule::findDisruptionBlocker),
+              // Exempt: PVC expansions.
+              new Named<>("TimeoutGate", TimeoutGate::findBlocker),
+              // Before the window, so that users are asked to approve before it opens.
+              new Named<>(
+                  "ApprovalGate", exceptAfterRecovery(new ApprovalGate(PREVIEW)::findBlocker)),
+              new Named<>(
+                  "MaintenanceWindowGate", exceptAfterRecovery(MaintenanceWindowGate::findBlocker)),
+              // Step 3 for replacements and resizes. Exempt: no clients, or different data.
+              new Named<>("ReplacementGate", new ReplacementGate(RESTART_GATE)),
+              // Applies only to actions that give up the pod of a serving member.
+              new Named<>("PodAdmissionGate", PodAdmissionGate::findBlocker),
+              // Last, so that an ensemble requests a slot only when it can use it.
+              new Named<>("ChangeSlotGate", ChangeSlotGate::findBlocker)));
 
   private DecisionOrder() {}
+
+  private static PlanningRule rule(PlanningRule rule) {
+    return rule(rule.getClass().getSimpleName(), rule);
+  }
+
+  /** Every rule waits instead of sending a reconfiguration whose password all members reject. */
+  private static PlanningRule rule(String name, PlanningRule rule) {
+    return new NamedRule(name, PasswordRotationRule.requireAcceptedPassword(rule));
+  }
+
+  /** Lets scaling away from two voters skip the disruption policy. */
+  private static RuleResult exemptTwoVoters(PlanInput input, RuleResult result) {
+    return result instanceof RuleResult.Disrupt disruption
+            && scalesAwayFromTwoVoters(input, disruption)
+        ? new RuleResult.Act(disruption.stage(), disruption.action())
+        : result;
+  }
+
+  /**
+   * An ensemble of two voters needs both, so it is less available than one voter. Scaling between
+   * one and three voters therefore never stops at two.
+   */
+  private static boolean scalesAwayFromTwoVoters(PlanInput input, RuleResult.Disrupt disruption) {
+    return input.quorum().hasTwoManagedVoters()
+        && SCALING.contains(disruption.stage().reason())
+        && PendingStep.targetMember(disruption.action())
+            .filter(id -> id.role() == Role.VOTER)
+            .isPresent();
+  }
 
   /** The user has requested the recovery or restore, which must not end with a single voter. */
   private static DisruptionPolicy.Gate exceptAfterRecovery(DisruptionPolicy.Gate gate) {
@@ -175,29 +321,33 @@ final class DecisionOrder {
 
   /**
    * Returns the plan for the three cases in which no desired objects are rendered: the ensemble is
-   * paused, an adoption is not prepared yet, or the membership is unknown.
+   * paused, an adoption or migration is not prepared yet, or the membership is unknown.
    */
   static Optional<Plan> earlyExit(
       Ensemble ensemble, ObservedState state, boolean membershipKnown, PlanBuilder builder) {
     if (ensemble.paused()) {
-      return Optional.of(builder.buildPaused());
+      return Optional.of(builder.buildPaused().endedBy("PlanBuilder.buildPaused"));
     }
     var adoption = AdoptionPlanner.prepare(ensemble, state);
     if (adoption.isPresent()) {
-      return Optional.of(builder.buildAdoptionPreparation(adoption.get()));
+      return Optional.of(
+          builder.buildAdoptionPreparation(adoption.get()).endedBy("AdoptionPlanner"));
     }
     return membershipKnown
         ? Optional.empty()
-        : Optional.of(builder.buildBlocked(List.of(unknownMembership(ensemble))));
+        : Optional.of(
+            builder
+                .buildBlocked(
+                    Plan.Outcome.PRECONDITION_FAILED, List.of(unknownMembership(ensemble)))
+                .endedBy("DecisionOrder.unknownMembership"));
   }
 
-  /** Returns the blockers of the first precondition that fails, or an empty list. */
-  static List<Blocker> failedPrecondition(PlanInput input) {
+  /** Returns the name and the blockers of the first precondition that fails. */
+  static Optional<Named<List<Blocker>>> failedPrecondition(PlanInput input) {
     return PRECONDITIONS.stream()
-        .map(precondition -> precondition.apply(input))
-        .filter(blockers -> !blockers.isEmpty())
-        .findFirst()
-        .orElse(List.of());
+        .map(check -> new Named<>(check.name(), check.value().apply(input)))
+        .filter(result -> !result.value().isEmpty())
+        .findFirst();
   }
 
   private static Blocker unknownMembership(Ensemble ensemble) {

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.DisruptionBlocker;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * wait. It also does not interrupt an operation on one member, because an intermediate state is
  * worse than either end state. It is checked again before the next member.
  */
-public record DisruptionPolicy(List<Gate> gates) {
+public record DisruptionPolicy(List<Named<Gate>> gates) {
   public DisruptionPolicy {
     gates = List.copyOf(gates);
   }
@@ -30,8 +31,12 @@ public record DisruptionPolicy(List<Gate> gates) {
   /** Returns empty if all gates allow the disruption. */
   Optional<RuleResult.Held> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     return gates.stream()
-        .flatMap(gate -> gate.findBlocker(input, disruption).stream())
-        .findFirst()
-        .map(disruptionBlocker -> RuleResult.Held.of(disruption, disruptionBlocker));
+        .flatMap(gate ->
+            gate
+                .value()
+                .findBlocker(input, disruption)
+                .map(blocker -> RuleResult.Held.of(disruption, gate.name(), blocker))
+                .stream())
+        .findFirst();
   }
 }

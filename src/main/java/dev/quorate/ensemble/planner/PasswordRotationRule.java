@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -77,17 +78,16 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
     return new PlanningRule() {
       @Override
       public RuleResult evaluate(PlanInput input) {
-        return requireAcceptedPassword(input, rule.evaluate(input));
+        var result = rule.evaluate(input);
+        return DecisionTrail.revise(
+            result,
+            "PasswordRotationRule.requireAcceptedPassword",
+            requireAcceptedPassword(input, result));
       }
 
       @Override
       public RuleResult evaluateWhileHeld(PlanInput input) {
         return rule.evaluateWhileHeld(input);
-      }
-
-      @Override
-      public String toString() {
-        return rule.getClass().getSimpleName();
       }
     };
   }

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.ActionPrerequisites;
 import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.Plan.Outcome;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
@@ -57,6 +58,7 @@ record PlanBuilder(
   Plan buildPaused() {
     var hazards = findPausedHazards(ensemble.names(), state, topology).toList();
     return build(
+        Outcome.PAUSED,
         new Stage(
             Reason.PAUSED,
             "spec.paused is true, so the operator changes nothing; "
@@ -79,6 +81,7 @@ record PlanBuilder(
   /** Builds a plan that only prepares an adoption and does nothing else. */
   Plan buildAdoptionPreparation(AdoptionPlanner.Preparation preparation) {
     return build(
+        preparation.blockers().isEmpty() ? Outcome.PREPARING_ADOPTION : Outcome.PRECONDITION_FAILED,
         preparation.stage(),
         preparation.actions(),
         preparation.blockers(),
@@ -86,9 +89,10 @@ record PlanBuilder(
         intervals.busy());
   }
 
-  Plan buildBlocked(List<Blocker> blockers) {
+  Plan buildBlocked(Outcome outcome, List<Blocker> blockers) {
     var first = blockers.getFirst();
     return build(
+        outcome,
         new Stage(first.reason(), first.message()),
         List.of(),
         blockers,
@@ -102,7 +106,7 @@ record PlanBuilder(
 
   /** Builds a plan that only keeps the ensemble working while an edit is rejected. */
   Plan buildUpkeep(PlanInput input, List<Blocker> rejection) {
-    return buildBlocked(rejection)
+    return buildBlocked(Outcome.UPKEEP, rejection)
         .withFirstActions(RoutineActions.upkeep(input))
         .with(prerequisites(RuleResult.notApplicable()))
         .withProblems(findProblems(input));
@@ -130,16 +134,17 @@ record PlanBuilder(
   private Plan withActions(PlanInput input, RuleResult result) {
     List<Action> actions = new ArrayList<>(RoutineActions.of(input));
     var desired = Optional.of(input.desired());
+    var outcome = Outcome.RULES_EVALUATED;
     return switch (result) {
       case RuleResult.NotApplicable _ -> {
         actions.addAll(RoutineActions.pruneActions(input));
         RoutineActions.deleteVolumes(input).ifPresent(actions::add);
-        yield build(readyStage(), actions, List.of(), desired, intervals.steadyState());
+        yield build(outcome, readyStage(), actions, List.of(), desired, intervals.steadyState());
       }
       case RuleResult.Report(Stage stage, List<Blocker> blockers) -> {
         actions.addAll(RoutineActions.pruneActions(input));
         RoutineActions.deleteVolumes(input).ifPresent(actions::add);
-        yield build(stage, actions, blockers, desired, intervals.steadyState());
+        yield build(outcome, stage, actions, blockers, desired, intervals.steadyState());
       }
       case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
         List<Blocker> all = new ArrayList<>(blockers);
@@ -151,10 +156,11 @@ record PlanBuilder(
             .filter(b -> !all.contains(b))
             .forEach(all::add);
         PodStartRetry.of(input).forEach(actions::add);
-        yield build(stage, actions, all, desired, intervals.busy());
+        yield build(outcome, stage, actions, all, desired, intervals.busy());
       }
       case RuleResult.Held(Stage stage, List<Blocker> blockers, Instant until) ->
-          build(stage, actions, blockers, desired, intervals.delayUntil(state.now(), until));
+          build(
+              outcome, stage, actions, blockers, desired, intervals.delayUntil(state.now(), until));
       case RuleResult.Act(Stage stage, Action action) -> {
         // A repair does not wait for optional objects.
         List<Action> optional = new ArrayList<>(actions);
@@ -162,11 +168,11 @@ record PlanBuilder(
         actions.removeAll(optional);
         actions.add(action);
         actions.addAll(optional);
-        yield build(stage, actions, List.of(), desired, intervals.busy());
+        yield build(outcome, stage, actions, List.of(), desired, intervals.busy());
       }
       case RuleResult.Disrupt(Stage stage, Action action) -> {
         actions.add(action);
-        yield build(stage, actions, List.of(), desired, intervals.busy());
+        yield build(outcome, stage, actions, List.of(), desired, intervals.busy());
       }
     };
   }
@@ -177,12 +183,14 @@ record PlanBuilder(
   }
 
   private Plan build(
+      Outcome outcome,
       Stage stage,
       List<Action> actions,
       List<Blocker> blockers,
       Optional<DesiredResources> desired,
       Duration requeueDelay) {
     return new Plan(
+        outcome,
         stage,
         actions,
         blockers,

@@ -3,7 +3,10 @@ package dev.quorate.ensemble.planner;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
+import dev.quorate.ensemble.plan.DecisionTrail;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.Plan.Outcome;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -56,7 +59,10 @@ public final class Planner {
   public Planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
     this(
-        render, intervals, new RuleEvaluator(DecisionOrder.RULES, DecisionOrder.DISRUPTION_POLICY));
+        render,
+        intervals,
+        new RuleEvaluator(
+            DecisionOrder.RULES, DecisionOrder.GUARDS, DecisionOrder.DISRUPTION_POLICY));
   }
 
   Planner(
@@ -102,18 +108,25 @@ public final class Planner {
       return earlyPlan.get();
     }
     var input = input(builder, slot, recent);
-    var blockers = DecisionOrder.failedPrecondition(input);
-    if (blockers.isEmpty()) {
-      return decide(input, TemplateHold.of(input, evaluation.evaluate(input)), builder);
+    return DecisionOrder.failedPrecondition(input)
+        .map(failure -> planAfterFailure(input, failure, builder))
+        .orElseGet(
+            () -> decide(input, TemplateHold.of(input, evaluation.evaluate(input)), builder));
+  }
+
+  private Plan planAfterFailure(
+      PlanInput input, Named<List<Blocker>> precondition, PlanBuilder builder) {
+    var repairs = new RepairsOnly(input, precondition.value());
+    if (!repairs.areAllowed()) {
+      return builder
+          .buildBlocked(Outcome.PRECONDITION_FAILED, precondition.value())
+          .endedBy(precondition.name());
     }
-    var repairs = new RepairsOnly(input, blockers);
-    return repairs.areAllowed()
-        ? repairs
-            .restrict(
-                decide(
-                    input, TemplateHold.none(repairs.select(evaluation.evaluate(input))), builder))
-            .withProblems(PlanBuilder.findProblems(input))
-        : builder.buildBlocked(blockers);
+    var result =
+        DecisionTrail.startWith(precondition.name(), repairs.select(evaluation.evaluate(input)));
+    return repairs
+        .restrict(decide(input, TemplateHold.none(result), builder))
+        .withProblems(PlanBuilder.findProblems(input));
   }
 
   /**
@@ -134,7 +147,9 @@ public final class Planner {
     }
     if (accepted.paused()) {
       return Optional.of(
-          builder.buildBlocked(rejection).withProblems(builder.buildPaused().blockers()));
+          builder
+              .buildBlocked(Outcome.UPKEEP, rejection)
+              .withProblems(builder.buildPaused().blockers()));
     }
     var input = input(builder, ChangeSlot.granted(), recent);
     boolean pausesEvictions =
@@ -158,7 +173,11 @@ public final class Planner {
 
   private Plan decide(PlanInput input, TemplateHold hold, PlanBuilder builder) {
     var recent = input.recent();
-    var result = JoinQueueSteps.afterPreviousJoinIsRecorded(input, hold.result());
+    var result =
+        DecisionTrail.revise(
+            hold.result(),
+            "JoinQueueSteps.afterPreviousJoinIsRecorded",
+            JoinQueueSteps.afterPreviousJoinIsRecorded(input, hold.result()));
     var evictionPause = EvictionPause.findReason(input, result, recent);
     var effectiveInput =
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;
@@ -182,7 +201,7 @@ public final class Planner {
   /** Returns a plan without actions that still reports the members' health. */
   public Plan planNothing(Ensemble ensemble, ObservedState state, Blocker blocker) {
     return new PlanBuilder(ensemble, state, FormationState.of(state), Optional.empty(), intervals)
-        .buildBlocked(List.of(blocker));
+        .buildBlocked(Outcome.DISCARDED, List.of(blocker));
   }
 
   /**

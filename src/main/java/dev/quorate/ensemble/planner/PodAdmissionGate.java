@@ -34,7 +34,7 @@ final class PodAdmissionGate {
     }
     var disruption = new RuleResult.Disrupt(stage, action);
     return findBlocker(input, disruption)
-        .<RuleResult>map(blocker -> RuleResult.Held.of(disruption, blocker))
+        .<RuleResult>map(blocker -> RuleResult.Held.of(disruption, "PodAdmissionGate", blocker))
         .orElse(result);
   }
 }

@@ -46,12 +46,8 @@ record PodStep(
     };
   }
 
-  static Role roleOf(PlanInput input, String statefulSet) {
-    return statefulSet.equals(input.names().observersStatefulSet()) ? Role.OBSERVER : Role.VOTER;
-  }
-
   private static Optional<Role> roleOfSet(PlanInput input, StatefulSet set) {
-    return Optional.of(roleOf(input, set.getMetadata().getName()));
+    return Optional.of(input.roleOf(set.getMetadata().getName()));
   }
 
   /** Whether the step is the first one of the change, or is pointless without it. */

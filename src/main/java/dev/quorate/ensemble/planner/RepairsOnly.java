@@ -53,6 +53,7 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
   /** Keeps the selected repair, and the routine actions that do not depend on the template. */
   Plan restrict(Plan plan) {
     return new Plan(
+        Plan.Outcome.REPAIRS_ONLY,
         plan.stage(),
         plan.actions().stream().filter(a -> a.isDisruptive() || isMaintenance(a)).toList(),
         blockers,

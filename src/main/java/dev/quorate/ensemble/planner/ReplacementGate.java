@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.DisruptionBlocker;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -31,7 +32,7 @@ record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate
             Stream.of(
                 VolumeExpansionRule.findViolations(input),
                 RollingRestartRule.findVersionMismatches(input),
-                restartGate.blockers(input, id)))
+                restartGate.findBlocker(input, id).map(Named::value).stream().toList()))
         .flatMap(List::stream)
         .findFirst()
         .map(blocker -> new DisruptionBlocker(blocker, input.state().now()));

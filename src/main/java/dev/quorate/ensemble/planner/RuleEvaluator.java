@@ -1,26 +1,27 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.ensemble.plan.PendingStep;
+import dev.quorate.ensemble.plan.DecisionTrail;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.volume.UrgentExpansion;
-import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Evaluates the planning rules in order, and stops at the first rule that acts, waits or reports.
  * If the {@link DisruptionPolicy} holds back a rule's disruption, the later rules may still heal
  * (bring back) a failed member or finish an operation, but they may not start a disruption either.
  */
-record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
-  private static final Set<Reason> SCALING = Set.of(Reason.ADDING_MEMBER, Reason.REMOVING_MEMBER);
+record RuleEvaluator(
+    List<PlanningRule> rules,
+    List<Named<BiFunction<PlanInput, RuleResult, RuleResult>>> guards,
+    DisruptionPolicy policy) {
 
   RuleEvaluator {
     rules = List.copyOf(rules);
@@ -35,6 +36,9 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
             .findBlocker(input, disruption)
             .map(policyHold ->
                 JoinQueueSteps.removeWaitingPods(input, policyHold)
+                    .map(removal ->
+                        DecisionTrail.revise(
+                            policyHold, "JoinQueueSteps.removeWaitingPods", removal))
                     .orElseGet(() ->
                         evaluateWhileHeld(
                             input, policyHold, rules.subList(heldIndex, rules.size()))))
@@ -48,35 +52,16 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
     return RuleResult.notApplicable();
   }
 
-  /**
-   * Applies the guards that hold for every rule. Scaling away from two voters skips the disruption
-   * policy, because two voters tolerate no failure.
-   */
-  private static RuleResult evaluateRule(PlanningRule rule, PlanInput input) {
-    RuleResult result = guard(input, rule.evaluate(input));
-    return result instanceof RuleResult.Disrupt disruption
-            && scalesAwayFromTwoVoters(input, disruption)
-        ? new RuleResult.Act(disruption.stage(), disruption.action())
-        : result;
+  private RuleResult evaluateRule(PlanningRule rule, PlanInput input) {
+    return guard(input, rule.evaluate(input));
   }
 
-  /** A StatefulSet is replaced only after a later rule has released its held template. */
-  private static RuleResult guard(PlanInput input, RuleResult result) {
-    return TemplateHold.wouldLoseTemplate(input, result)
-        ? RuleResult.notApplicable()
-        : TerminatingPvcGuard.check(input, result);
-  }
-
-  /**
-   * An ensemble of two voters needs both, so it is less available than one voter. Scaling between
-   * one and three voters therefore never stops at two.
-   */
-  private static boolean scalesAwayFromTwoVoters(PlanInput input, RuleResult.Disrupt disruption) {
-    return input.quorum().hasTwoManagedVoters()
-        && SCALING.contains(disruption.stage().reason())
-        && PendingStep.targetMember(disruption.action())
-            .filter(id -> id.role() == Role.VOTER)
-            .isPresent();
+  private RuleResult guard(PlanInput input, RuleResult ruleResult) {
+    var result = ruleResult;
+    for (var guard : guards) {
+      result = DecisionTrail.revise(result, guard.name(), guard.value().apply(input, result));
+    }
+    return result;
   }
 
   /** A volume that is about to fill up is expanded even while a rule waits for something else. */
@@ -87,7 +72,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
     }
     var policyHold = policy.findBlocker(input, expansion.get());
     if (policyHold.isEmpty()) {
-      return expansion.get();
+      return DecisionTrail.revise(result, "UrgentExpansion", expansion.get());
     }
     return result instanceof RuleResult.Wait ? combine(policyHold.get(), result) : result;
   }
@@ -95,7 +80,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
   /**
    * @param remainingRules the rule that is held, and the rules after it
    */
-  private static RuleResult evaluateWhileHeld(
+  private RuleResult evaluateWhileHeld(
       PlanInput input, RuleResult.Held held, List<PlanningRule> remainingRules) {
     return remainingRules.stream()
         .map(rule -> evaluateWithoutDisruption(rule, input))
@@ -109,7 +94,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
    * Holds every later disruption too, even one that the policy would allow, to keep the order of
    * the rules.
    */
-  private static RuleResult evaluateWithoutDisruption(PlanningRule rule, PlanInput input) {
+  private RuleResult evaluateWithoutDisruption(PlanningRule rule, PlanInput input) {
     RuleResult result = evaluateRule(rule, input);
     return result instanceof RuleResult.Disrupt
         ? guard(input, rule.evaluateWhileHeld(input))
@@ -118,11 +103,11 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
 
   private static RuleResult combine(RuleResult.Held held, RuleResult result) {
     return switch (result) {
-      case RuleResult.Act act -> act;
+      case RuleResult.Act act -> DecisionTrail.follow(held, act);
       case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
         List<Blocker> all = new ArrayList<>(blockers);
         held.blockers().stream().filter(blocker -> !blockers.contains(blocker)).forEach(all::add);
-        yield new RuleResult.Wait(stage, all);
+        yield DecisionTrail.follow(held, new RuleResult.Wait(stage, all));
       }
       case RuleResult.NotApplicable _,
           RuleResult.Report _,

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.planner;
 
-import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -32,21 +32,13 @@ record TemplateHold(List<PendingTemplate> held, RuleResult result) {
             .flatMap(role -> PendingTemplate.of(input, role).stream())
             .filter(change -> !isReleased(change, step))
             .toList();
-    return new TemplateHold(
-        held, step.flatMap(s -> s.waitForTemplate(held)).orElseGet(() -> explain(next, held)));
+    var result = step.flatMap(s -> s.waitForTemplate(held)).orElseGet(() -> explain(next, held));
+    return new TemplateHold(held, DecisionTrail.revise(next, "TemplateHold", result));
   }
 
   /** For a plan that applies no StatefulSet. */
   static TemplateHold none(RuleResult result) {
     return new TemplateHold(List.of(), result);
-  }
-
-  /**
-   * Whether the result would delete a StatefulSet, and with it the only copy of a held template.
-   */
-  static boolean wouldLoseTemplate(PlanInput input, RuleResult result) {
-    return result instanceof RuleResult.Act(_, Action.OrphanPods orphan)
-        && PendingTemplate.of(input, PodStep.roleOf(input, orphan.statefulSet())).isPresent();
   }
 
   /** Returns the input with the StatefulSets to apply. The desired revisions stay as they are. */

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.reconcile;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.Planner;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Step 3 of a reconciliation. The planner is a pure function of the observed state. A check that
- * needs its own API requests belongs here.
+ * needs its own API requests belongs here, and in the list of {@code DecisionOrder}.
  */
 record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionCheck) {
   private static final Logger LOG = LoggerFactory.getLogger(PlanStep.class);
@@ -50,16 +51,23 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
     }
 
     // A request that discards data must be on record before the plan acts on it (I14).
-    var unrecorded = requests.recordPlan(plan);
-    if (unrecorded.isPresent()) {
-      return planner.planNothing(ensemble, state, unrecorded.get());
-    }
-
-    var missingLogins = AffectedUserFinder.of(context).findMissingLogins(cluster, ensemble, state);
-    if (missingLogins.isPresent()) {
-      return planner.planNothing(ensemble, state, missingLogins.get());
-    }
-    return plan;
+    var checked =
+        requests
+            .recordPlan(plan)
+            .map(blocker -> new Named<>("RequestStep.recordPlan", blocker))
+            .or(() ->
+                AffectedUserFinder.of(context)
+                    .findMissingLogins(cluster, ensemble, state)
+                    .map(blocker -> new Named<>("AffectedUserFinder.findMissingLogins", blocker)))
+            .map(failure ->
+                planner.planNothing(ensemble, state, failure.value()).endedBy(failure.name()))
+            .orElse(plan);
+    LOG.atDebug()
+        .addKeyValue("outcome", checked.outcome())
+        .addKeyValue("decidedBy", String.join(" > ", checked.stage().decidedBy()))
+        .addKeyValue("reason", checked.stage().reason().text())
+        .log("planned");
+    return checked;
   }
 
   /**
@@ -75,7 +83,9 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("planning failed with an unexpected error");
       String message = "the operator failed to plan the next step: " + e;
-      return planner.planNothing(ensemble, state, Blocker.of(Reason.UNEXPECTED_ERROR, message));
+      return planner
+          .planNothing(ensemble, state, Blocker.of(Reason.UNEXPECTED_ERROR, message))
+          .endedBy("PlanStep.runPlanner");
     }
   }
 }

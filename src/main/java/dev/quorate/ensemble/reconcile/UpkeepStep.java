@@ -40,12 +40,17 @@ record UpkeepStep(
   }
 
   /**
-   * Returns empty unless a failed precondition has left the plan of a valid spec without actions.
+   * Returns empty if the plan is to be executed. A discarded plan gets the upkeep too, because
+   * certificates must be renewed even while the planner fails.
    */
   Optional<ReconcileSummary.Planned> forBlockedPlan(Ensemble requested, Plan plan) {
-    return plan.actions().isEmpty() && !plan.blockers().isEmpty() && !requested.paused()
-        ? run(List.of(), plan.blockers())
-        : Optional.empty();
+    boolean needsUpkeep =
+        switch (plan.outcome()) {
+          case PRECONDITION_FAILED -> true;
+          case DISCARDED -> !requested.paused();
+          case RULES_EVALUATED, PAUSED, PREPARING_ADOPTION, REPAIRS_ONLY, UPKEEP -> false;
+        };
+    return needsUpkeep ? run(List.of(), plan.blockers()) : Optional.empty();
   }
 
   private Optional<ReconcileSummary.Planned> run(

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.repair.DataDamageCheck;
@@ -42,7 +43,9 @@ class DisruptionPolicyTest {
     var blocker = Blocker.of(Reason.PAUSED, "not now");
     return new PlannerFixture(
         new DisruptionPolicy(
-            List.of((_, _) -> Optional.of(new DisruptionBlocker(blocker, until)))));
+            List.of(
+                new Named<>(
+                    "closed", (_, _) -> Optional.of(new DisruptionBlocker(blocker, until))))));
   }
 
   private final PlannerFixture blocked = blockedUntil(NOW.plusSeconds(60));
@@ -246,7 +249,13 @@ class DisruptionPolicyTest {
     DisruptionPolicy.Gate allowing = (_, _) -> Optional.empty();
     DisruptionPolicy.Gate first = (_, next) -> Optional.of(blocker(next.stage().reason().text()));
     DisruptionPolicy.Gate second = (_, _) -> Optional.of(blocker("second"));
-    var steps = new PlannerFixture(new DisruptionPolicy(List.of(allowing, first, second)));
+    var steps =
+        new PlannerFixture(
+            new DisruptionPolicy(
+                List.of(
+                    new Named<>("allowing", allowing),
+                    new Named<>("first", first),
+                    new Named<>("second", second))));
     assertThat(steps.planWithActualRevisions(THREE, outdated()).blockers())
         .extracting(Blocker::message)
         .containsExactly("RestartingMembers");

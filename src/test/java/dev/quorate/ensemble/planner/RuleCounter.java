@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.plan.NamedRule;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -14,22 +15,12 @@ import java.util.function.BiFunction;
 
 /** Counts how often each rule of {@link DecisionOrder} acts, waits or reports. */
 public final class RuleCounter {
-  /** The rules that are method references have no class name. These are their names, in order. */
-  private static final List<String> METHOD_REFERENCES =
-      List.of(
-          "waitForRepair",
-          "reportIfUnneeded",
-          "RestoreTrialRule",
-          "warnIfCaLost",
-          "warnIfRestoreSkipped");
-
   private final Map<String, Long> counts = new LinkedHashMap<>();
   private final List<PlanningRule> rules = new ArrayList<>();
 
   public RuleCounter() {
-    var methodNames = METHOD_REFERENCES.iterator();
     for (var rule : DecisionOrder.RULES) {
-      String name = rule.toString().contains("Lambda") ? methodNames.next() : rule.toString();
+      String name = ((NamedRule) rule).name();
       counts.put(name, 0L);
       rules.add(new CountedRule(name, rule, counts));
     }
@@ -39,7 +30,9 @@ public final class RuleCounter {
   public Planner planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
     return new Planner(
-        render, intervals, new RuleEvaluator(rules, DecisionOrder.DISRUPTION_POLICY));
+        render,
+        intervals,
+        new RuleEvaluator(rules, DecisionOrder.GUARDS, DecisionOrder.DISRUPTION_POLICY));
   }
 
   /** Returns the count of each rule by its name, in the order of evaluation. */

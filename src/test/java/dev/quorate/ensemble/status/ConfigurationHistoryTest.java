@@ -116,6 +116,7 @@ class ConfigurationHistoryTest {
       Ensemble ensemble, List<Action> actions, List<Action> done) {
     var plan =
         new Plan(
+            Plan.Outcome.RULES_EVALUATED,
             new Stage(Reason.ENSEMBLE_READY, ""),
             actions,
             List.of(),

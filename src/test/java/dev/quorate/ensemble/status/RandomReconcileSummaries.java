@@ -151,6 +151,7 @@ final class RandomReconcileSummaries {
     }
     var plan =
         new Plan(
+            Plan.Outcome.RULES_EVALUATED,
             new Stage(random.nextBoolean() ? Reason.ENSEMBLE_READY : anyReason(), text()),
             List.of(),
             blockers,

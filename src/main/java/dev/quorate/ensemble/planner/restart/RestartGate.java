@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner.restart;
 
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.MemberId;
@@ -11,10 +12,13 @@ import java.util.Optional;
 /**
  * Decides whether a rolling restart may restart the next member now. It runs its checks in order,
  * and reports the blocker of the first one that fails. {@code DecisionOrder} lists the checks.
+ *
+ * @param unsyncedObserverChecks the checks that apply instead to an observer that is not synced
  */
-public record RestartGate(List<Check> checks) {
+public record RestartGate(List<Named<Check>> checks, List<Named<Check>> unsyncedObserverChecks) {
   public RestartGate {
     checks = List.copyOf(checks);
+    unsyncedObserverChecks = List.copyOf(unsyncedObserverChecks);
   }
 
   /** One condition for a restart. */
@@ -24,17 +28,23 @@ public record RestartGate(List<Check> checks) {
     Optional<Blocker> blocker(PlanInput input, MemberId next);
   }
 
-  /** An observer that is not synced serves no clients, so only the voters are checked for it. */
-  public List<Blocker> blockers(PlanInput input, MemberId next) {
-    if (next.role() == Role.OBSERVER && !input.health().get(next).isSynced()) {
-      return MemberAvailability.unsyncedVoter(input).or(() -> terminating(input, next)).stream()
-          .toList();
-    }
-    return checks.stream().flatMap(check -> check.blocker(input, next).stream()).limit(1).toList();
+  /** Returns the blocker of the first check that fails, with the name of that check. */
+  public Optional<Named<Blocker>> findBlocker(PlanInput input, MemberId next) {
+    boolean isUnsyncedObserver =
+        next.role() == Role.OBSERVER && !input.health().get(next).isSynced();
+    var applicable = isUnsyncedObserver ? unsyncedObserverChecks : checks;
+    return applicable.stream()
+        .flatMap(check ->
+            check
+                .value()
+                .blocker(input, next)
+                .map(blocker -> new Named<>(check.name(), blocker))
+                .stream())
+        .findFirst();
   }
 
   /** A pod that is already terminating is not evicted again. */
-  private static Optional<Blocker> terminating(PlanInput input, MemberId next) {
+  public static Optional<Blocker> terminating(PlanInput input, MemberId next) {
     var health = input.health().get(next);
     return input
         .pod(next)

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.planner.restart;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
@@ -28,6 +29,19 @@ import java.util.Optional;
  * leader last, so that a rolling restart costs one election (invariant I6). The rule reads the next
  * member from the pods in each reconciliation, so a newer change can supersede a rolling restart at
  * any point (invariant I9).
+ *
+ * <p>Although members are outdated, the rule yields to the later rules in these cases:
+ *
+ * <ul>
+ *   <li>A member is joining. It finishes first.
+ *   <li>There are two voters, which tolerate no failure. A third one joins first.
+ *   <li>A restore or recovery still waits for its second voter.
+ *   <li>The only voter would lose its data, and the spec asks for more voters. They copy it first.
+ * </ul>
+ *
+ * <p>It waits if an updated member runs the wrong version, if the only voter would lose its data
+ * and stays alone, if the rollout is paused, or if the {@link RestartGate} is closed. The restart
+ * of a broken member is a repair, which skips the pause and the disruption policy.
  */
 public record RollingRestartRule(RestartGate gate) implements PlanningRule {
   private static final Duration MAX_RECONNECT_TIME = Duration.ofMinutes(1);
@@ -50,22 +64,30 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
         : restartOrWait(input, outdated);
   }
 
-  /**
-   * Returns the members that need a restart. Within a role, those that serve no clients come first.
-   */
   private static List<MemberId> outdatedMembersInOrder(PlanInput input) {
     return input.state().members().values().stream()
         .filter(member -> input.committedConfig().server(member.id()).isPresent())
         .filter(member -> MemberAvailability.restartReason(input, member).isPresent())
         .map(ObservedMember::id)
-        .sorted(
-            Comparator.comparing((MemberId id) -> id.role() == Role.VOTER)
-                .thenComparing(id -> input.health().get(id).isSynced())
-                .thenComparing(
-                    id -> !MemberAvailability.servesNoClients(input, input.state().member(id)))
-                .thenComparing(input::isLeader)
-                .thenComparing(Comparator.naturalOrder()))
+        .sorted(restartOrder(input))
         .toList();
+  }
+
+  /** The members whose restart disturbs the least come first. False sorts before true. */
+  private static Comparator<MemberId> restartOrder(PlanInput input) {
+    Comparator<MemberId> observersFirst = Comparator.comparing(id -> id.role() == Role.VOTER);
+    Comparator<MemberId> unsyncedFirst =
+        Comparator.comparing(id -> input.health().get(id).isSynced());
+    Comparator<MemberId> withoutClientsFirst =
+        Comparator.comparing(
+            id -> !MemberAvailability.servesNoClients(input, input.state().member(id)));
+    Comparator<MemberId> leaderLast = Comparator.comparing(input::isLeader);
+    Comparator<MemberId> lowestIdFirst = Comparator.naturalOrder();
+    return observersFirst
+        .thenComparing(unsyncedFirst)
+        .thenComparing(withoutClientsFirst)
+        .thenComparing(leaderLast)
+        .thenComparing(lowestIdFirst);
   }
 
   /**
@@ -120,13 +142,21 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
                       .map("; %s; to revert it, restore the previous spec"::formatted)
                       .orElse("")));
     }
-    blockers.addAll(gate.blockers(input, next));
-    return blockers.isEmpty() ? restart(input, outdated) : waitFor(input, outdated, blockers);
+    var closedGate = gate.findBlocker(input, next);
+    closedGate.map(Named::value).ifPresent(blockers::add);
+    return blockers.isEmpty()
+        ? restart(input, outdated)
+        : waitFor(input, outdated, blockers, closedGate.map(Named::name));
   }
 
   private static RuleResult waitFor(
-      PlanInput input, List<MemberId> outdated, List<Blocker> blockers) {
-    var stage = stage(input, outdated, blockers.getFirst().fullMessage());
+      PlanInput input,
+      List<MemberId> outdated,
+      List<Blocker> blockers,
+      Optional<String> closedGate) {
+    var stage =
+        stage(input, outdated, blockers.getFirst().fullMessage())
+            .withDecidedBy(closedGate.stream().toList());
     boolean onlyCanarySoaks = blockers.stream().allMatch(b -> b.reason() == Reason.CANARY_SOAKING);
     return CanaryCheck.findFor(input, outdated.getFirst())
         .filter(_ -> onlyCanarySoaks)

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import java.util.List;
 
 /**
  * Restarts the follower that {@link NextSpread} has chosen, so that the scheduler can move it to a
@@ -36,9 +37,11 @@ public record SpreadVotersRule(RestartGate gate) implements PlanningRule {
         "restarting %s to spread the voters again: it shares node %s with another voter"
             .formatted(pod.name(), pod.placement().node().orElse("unknown"));
     var stage = new Stage(Reason.RESTARTING_MEMBERS, message);
-    var blockers = gate.blockers(input, id);
-    return blockers.isEmpty()
-        ? new RuleResult.Disrupt(stage, Action.EvictPod.of(id, pod, false, message))
-        : new RuleResult.Wait(stage, blockers);
+    return gate.findBlocker(input, id)
+        .<RuleResult>map(closed ->
+            new RuleResult.Wait(
+                stage.withDecidedBy(List.of(closed.name())), List.of(closed.value())))
+        .orElseGet(
+            () -> new RuleResult.Disrupt(stage, Action.EvictPod.of(id, pod, false, message)));
   }
 }

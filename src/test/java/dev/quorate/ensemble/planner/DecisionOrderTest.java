@@ -1,0 +1,93 @@
+package dev.quorate.ensemble.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.ensemble.plan.NamedRule;
+import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.Plan.Outcome;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a plan has its outcome, and names the rules and gates that decided it. */
+class DecisionOrderTest {
+  private final PlannerFixture planner = new PlannerFixture();
+
+  private static void assertDecision(Plan plan, Outcome outcome, String... names) {
+    assertThat(plan.stage().decidedBy()).containsExactly(names);
+    assertThat(plan.outcome()).isEqualTo(outcome);
+  }
+
+  private static ObservedStates outdated() {
+    return ObservedStates.healthy(3).revision("old");
+  }
+
+  @Test
+  void everyRuleHasItsOwnName() {
+    assertThat(DecisionOrder.RULES)
+        .extracting(rule -> ((NamedRule) rule).name())
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.matches("[A-Za-z.]+"));
+  }
+
+  @Test
+  void noRuleDecidesInTheSteadyState() {
+    assertDecision(
+        planner.plan(Ensembles.three(), ObservedStates.healthy(3)), Outcome.RULES_EVALUATED);
+  }
+
+  @Test
+  void closedPolicyGateFollowsItsRule() {
+    assertDecision(
+        planner.planWithActualRevisions(Ensembles.of(3).requireApproval().build(), outdated()),
+        Outcome.RULES_EVALUATED,
+        "RollingRestartRule",
+        "ApprovalGate");
+  }
+
+  @Test
+  void closedRestartGateFollowsItsRule() {
+    var ensemble = Ensembles.of(3).canary(Integer.MAX_VALUE).build();
+    var states = outdated().revisionOfPod(1, PlannerFixture.revisions(ensemble).voters());
+    assertDecision(
+        planner.planWithActualRevisions(ensemble, states),
+        Outcome.RULES_EVALUATED,
+        "RollingRestartRule",
+        "CanaryCheck");
+  }
+
+  @Test
+  void exemptionIsNamed() {
+    assertDecision(
+        planner.plan(Ensembles.of(3).requireApproval().build(), ObservedStates.healthy(2)),
+        Outcome.RULES_EVALUATED,
+        "AddMemberRule",
+        "DecisionOrder.exemptTwoVoters");
+  }
+
+  @Test
+  void guardIsNamed() {
+    assertDecision(
+        planner.plan(
+            Ensembles.of(3).stopped().build(), ObservedStates.healthy(3).pvcTerminating(1)),
+        Outcome.RULES_EVALUATED,
+        "StopEnsembleRule",
+        "TerminatingPvcGuard");
+  }
+
+  @Test
+  void pauseIsNoFailedPrecondition() {
+    assertDecision(
+        planner.plan(Ensembles.of(3).paused().build(), outdated()),
+        Outcome.PAUSED,
+        "PlanBuilder.buildPaused");
+  }
+
+  @Test
+  void rejectedAdoptionIsAFailedPrecondition() {
+    assertDecision(
+        planner.plan(Ensembles.of(3).adopted().build(), ObservedStates.healthy(3)),
+        Outcome.PRECONDITION_FAILED,
+        "AdoptionPlanner");
+  }
+}
