@@ -91,6 +91,7 @@ nav:
       - Tests and benchmarks: docs/development/README.md
       - Contributing: CONTRIBUTING.md
       - Architecture: docs/architecture.md
+      - Stored state: docs/development/stored-state.md
       - Design decisions: docs/decisions.md
       - Local cluster: src/local/README.md
       - Test node: dev/node/README.md

@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  * CRDs or namespaces, which a namespaced installation does not have.
  */
 record CascadingDeletionDetector(KubernetesClient client) {
-  private static final String ALLOW_DELETION = Labels.GROUP + "/allow-deletion";
-
   /** API servers update their discovery information asynchronously. */
   private static final Duration DISCOVERY_DELAY = Duration.ofSeconds(2);
 
@@ -58,7 +56,7 @@ record CascadingDeletionDetector(KubernetesClient client) {
     if (isClusterDeleted(znode)) {
       return Optional.of("the ZookeeperCluster was deleted too");
     }
-    return !OwnedObjectMetadata.annotation(znode, ALLOW_DELETION).equals("true")
+    return !OwnedObjectMetadata.annotation(znode, Labels.ALLOW_DELETION).equals("true")
             && isNamespaceDeleted(znode)
         ? Optional.of("the namespace is being deleted")
         : Optional.empty();

@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.application.revocation.Revocation;
 import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -57,12 +58,12 @@ record ClaimedCredentials(
     boolean isDated =
         suffix().equals(revocation.subjectSuffix())
             ? !login().isEmpty() && changedAt.isAfter(Instant.EPOCH)
-            : annotations.containsKey(LoginHistory.CHANGED_AT_ANNOTATION);
+            : annotations.containsKey(Labels.PASSWORD_CHANGED_AT);
     return isDated && changedAt.isBefore(Instant.ofEpochMilli(revocation.revokedAt()));
   }
 
   private String login() {
-    return annotations.getOrDefault(LoginHistory.LOGIN_ANNOTATION, "");
+    return annotations.getOrDefault(Labels.LOGIN, "");
   }
 
   private String validSuffix() {
@@ -121,7 +122,7 @@ record ClaimedCredentials(
       validData.remove(ResourceKeys.CLIENT_PEM);
     }
     var current = new TreeMap<>(annotations);
-    current.put(LoginHistory.SUFFIX_ANNOTATION, validSuffix());
+    current.put(Labels.SUBJECT_SUFFIX, validSuffix());
     Predicate<String> isOwn =
         login ->
             UserIdentity.isSasl(login)

@@ -16,6 +16,7 @@ import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
@@ -103,7 +104,7 @@ record CompetingZnodes(
   }
 
   private static String recordName(String path) {
-    return "tenant-paths-" + URLEncoder.encode(path, StandardCharsets.UTF_8);
+    return RecordKeys.TENANT_PATHS + URLEncoder.encode(path, StandardCharsets.UTF_8);
   }
 
   /** Records which paths below this resource a tenant keeps, if a tenant can have any. */

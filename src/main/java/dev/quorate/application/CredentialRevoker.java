@@ -30,9 +30,6 @@ import java.util.TreeMap;
  */
 record CredentialRevoker(
     KubernetesClient client, SaslLogins saslLogins, UserZnodeIndex index, InstantSource clock) {
-  /** The Secret annotation with the last request that was started. */
-  private static final String STARTED_ANNOTATION = Labels.GROUP + "/revocation-started";
-
   private static final List<String> CREDENTIAL_KEYS =
       List.of(
           ResourceKeys.PASSWORD,
@@ -55,7 +52,7 @@ record CredentialRevoker(
       return secret
           .map(existing ->
               new Progress(
-                  OwnedObjectMetadata.annotation(existing, STARTED_ANNOTATION),
+                  OwnedObjectMetadata.annotation(existing, Labels.REVOCATION_STARTED),
                   OwnedObjectMetadata.annotation(existing, Labels.REVOKE_AT)))
           .orElseGet(() -> new Progress(request(user), ""));
     }
@@ -70,7 +67,7 @@ record CredentialRevoker(
 
     Map<String, String> toAnnotations() {
       var annotations =
-          new TreeMap<>(Map.of(STARTED_ANNOTATION, started, Labels.REVOKE_AT, completed));
+          new TreeMap<>(Map.of(Labels.REVOCATION_STARTED, started, Labels.REVOKE_AT, completed));
       return started.isEmpty() && completed.isEmpty() ? Map.of() : annotations;
     }
   }

@@ -32,17 +32,6 @@ import java.util.function.Predicate;
  */
 record LoginHistory(
     String current, Instant changedAt, SortedMap<String, Instant> previous, String subjectSuffix) {
-  static final String SUFFIX_ANNOTATION = Labels.GROUP + "/subject-suffix";
-  static final String LOGIN_ANNOTATION = Labels.GROUP + "/login";
-  static final String CHANGED_AT_ANNOTATION = Labels.GROUP + "/password-changed-at";
-  private static final String FORMER_LOGINS_ANNOTATION = Labels.GROUP + "/former-logins";
-
-  /**
-   * The annotation in which earlier releases stored the previous login. Its grace period starts at
-   * the time of the change.
-   */
-  private static final String FORMER_DIGEST_ANNOTATION = Labels.GROUP + "/former-digest";
-
   LoginHistory {
     previous = Collections.unmodifiableSortedMap(UserIdentity.limitPreviousLogins(previous));
   }
@@ -54,12 +43,12 @@ record LoginHistory(
   static Map<String, String> withOwnLoginsOnly(
       Map<String, String> annotations, Predicate<String> isOwn, Instant now) {
     var claimed =
-        fromAnnotations(annotations.getOrDefault(LOGIN_ANNOTATION, ""), annotations, isOwn, now);
+        fromAnnotations(annotations.getOrDefault(Labels.LOGIN, ""), annotations, isOwn, now);
     var checked = new TreeMap<>(annotations);
-    checked.remove(FORMER_DIGEST_ANNOTATION);
+    checked.remove(Labels.FORMER_DIGEST);
     checked.putAll(claimed.toAnnotations());
     if (!isOwn.test(claimed.current())) {
-      checked.remove(LOGIN_ANNOTATION);
+      checked.remove(Labels.LOGIN);
     }
     return checked;
   }
@@ -71,18 +60,18 @@ record LoginHistory(
   /** Returns the annotations of a Secret whose logins have ended. */
   static Map<String, String> annotationsAfterRevocation(String suffix) {
     return Map.of(
-        LOGIN_ANNOTATION,
+        Labels.LOGIN,
         "",
-        FORMER_LOGINS_ANNOTATION,
+        Labels.FORMER_LOGINS,
         "",
-        FORMER_DIGEST_ANNOTATION,
+        Labels.FORMER_DIGEST,
         "",
-        SUFFIX_ANNOTATION,
+        Labels.SUBJECT_SUFFIX,
         suffix);
   }
 
   static String subjectSuffix(Map<String, String> annotations) {
-    var suffix = annotations.getOrDefault(SUFFIX_ANNOTATION, "");
+    var suffix = annotations.getOrDefault(Labels.SUBJECT_SUFFIX, "");
     return suffix.matches(UserIdentity.SUBJECT_SUFFIX_PATTERN) ? suffix : "";
   }
 
@@ -102,7 +91,7 @@ record LoginHistory(
 
   /** Returns the history of a login whose credentials are no longer in the Secret. */
   static Optional<LoginHistory> ofLostCredentials(Map<String, String> annotations, Instant now) {
-    return Optional.ofNullable(annotations.get(LOGIN_ANNOTATION))
+    return Optional.ofNullable(annotations.get(Labels.LOGIN))
         .filter(lost -> !lost.isEmpty())
         .map(lost -> fromAnnotations(lost, annotations, _ -> true, now));
   }
@@ -116,7 +105,7 @@ record LoginHistory(
       String name, Map<String, String> data, Map<String, String> annotations, Instant now) {
     var password = SecretData.decode(data, ResourceKeys.PASSWORD).filter(text -> !text.isBlank());
     var annotatedLogin =
-        Optional.ofNullable(annotations.get(LOGIN_ANNOTATION)).filter(text -> !text.isEmpty());
+        Optional.ofNullable(annotations.get(Labels.LOGIN)).filter(text -> !text.isEmpty());
     if (annotatedLogin.filter(UserIdentity::isSasl).isPresent()) {
       return Optional.of(fromAnnotations(annotatedLogin.get(), annotations, _ -> true, now))
           .filter(_ -> data.containsKey(SaslCredentials.JAAS_KEY));
@@ -149,8 +138,8 @@ record LoginHistory(
     var changedAt = Collections.min(List.of(parseChangedAt(annotations), now));
     var previous =
         new TreeMap<>(
-            SubtreeOwnership.parseExpiries(annotations.getOrDefault(FORMER_LOGINS_ANNOTATION, "")));
-    Optional.ofNullable(annotations.get(FORMER_DIGEST_ANNOTATION))
+            SubtreeOwnership.parseExpiries(annotations.getOrDefault(Labels.FORMER_LOGINS, "")));
+    Optional.ofNullable(annotations.get(Labels.FORMER_DIGEST))
         .filter(digest -> !digest.isEmpty())
         .ifPresent(digest ->
             previous.put("digest:" + digest, changedAt.plus(SubtreeOwnership.GRACE_PERIOD)));
@@ -162,7 +151,7 @@ record LoginHistory(
 
   /** Returns the epoch if the annotation is missing or invalid. */
   static Instant parseChangedAt(Map<String, String> annotations) {
-    return Timestamps.parse(annotations.get(CHANGED_AT_ANNOTATION)).orElse(Instant.EPOCH);
+    return Timestamps.parse(annotations.get(Labels.PASSWORD_CHANGED_AT)).orElse(Instant.EPOCH);
   }
 
   /** Returns a copy with a new current login. The replaced login stays valid for one day. */
@@ -217,11 +206,11 @@ record LoginHistory(
 
   SortedMap<String, String> toAnnotations() {
     var annotations = new TreeMap<String, String>();
-    annotations.put(LOGIN_ANNOTATION, current);
-    annotations.put(CHANGED_AT_ANNOTATION, changedAt.toString());
-    annotations.put(FORMER_LOGINS_ANNOTATION, SubtreeOwnership.formatExpiries(previous));
+    annotations.put(Labels.LOGIN, current);
+    annotations.put(Labels.PASSWORD_CHANGED_AT, changedAt.toString());
+    annotations.put(Labels.FORMER_LOGINS, SubtreeOwnership.formatExpiries(previous));
     if (!subjectSuffix.isEmpty()) {
-      annotations.put(SUFFIX_ANNOTATION, subjectSuffix);
+      annotations.put(Labels.SUBJECT_SUFFIX, subjectSuffix);
     }
     return annotations;
   }

@@ -382,7 +382,7 @@ final class UserSecretWriter {
               .map(UserIdentity::currentLogin)
               .orElseGet(() -> UserIdentity.passwordLogin(claimed.name(), passwordGenerator.get()));
     }
-    annotations.put(LoginHistory.LOGIN_ANNOTATION, login);
+    annotations.put(Labels.LOGIN, login);
     return annotations;
   }
 

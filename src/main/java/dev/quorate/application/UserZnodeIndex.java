@@ -35,9 +35,6 @@ import java.util.stream.Stream;
  * an entry, the index requeues the affected resources of the other.
  */
 final class UserZnodeIndex {
-  /** The finalizer of a ZookeeperZnode whose deletion requires cleanup in the ensemble. */
-  static final String ZNODE_FINALIZER = Labels.GROUP + "/znode";
-
   /**
    * How long a deleted resource is remembered. Tools that replace resources delete and recreate
    * them immediately.
@@ -388,7 +385,8 @@ final class UserZnodeIndex {
     return controllers.isSynced().getAsBoolean()
         && znodesOf(cluster)
             .filter(znode -> references(znode, user))
-            .filter(znode -> !znode.isMarkedForDeletion() || znode.hasFinalizer(ZNODE_FINALIZER))
+            .filter(
+                znode -> !znode.isMarkedForDeletion() || znode.hasFinalizer(Labels.ZNODE_FINALIZER))
             .map(znode -> subtrees.get(ResourceID.fromResource(znode)))
             .filter(subtree -> subtree == null || subtree.isProvisioned())
             .map(subtree ->

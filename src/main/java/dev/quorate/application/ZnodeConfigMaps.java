@@ -25,12 +25,6 @@ import java.util.stream.Collectors;
  * annotations hold the {@link SavedSubtreeState}.
  */
 record ZnodeConfigMaps(KubernetesClient client) {
-  private static final String GRANTED_ANNOTATION = Labels.GROUP + "/granted";
-  private static final String FORMER_USERS_ANNOTATION = Labels.GROUP + "/former-users";
-  private static final String OWNER_ANNOTATION = Labels.GROUP + "/owner";
-  private static final String FORMER_OWNERS_ANNOTATION = Labels.GROUP + "/former-owners";
-  private static final String TOP_NODE_ANNOTATION = Labels.GROUP + "/top-node";
-
   /**
    * The ConfigMap as it was read from the API server.
    *
@@ -47,12 +41,12 @@ record ZnodeConfigMaps(KubernetesClient client) {
       if (configMap == null || isUnmanaged) {
         return SavedSubtreeState.NONE;
       }
-      var previousOwners = SubtreeOwnership.parseExpiries(annotation(FORMER_OWNERS_ANNOTATION));
+      var previousOwners = SubtreeOwnership.parseExpiries(annotation(Labels.FORMER_OWNERS));
       return new SavedSubtreeState(
-          new SubtreeOwnership(annotation(OWNER_ANNOTATION), previousOwners),
-          parseNames(annotation(GRANTED_ANNOTATION)),
-          parseNames(annotation(FORMER_USERS_ANNOTATION)),
-          RootZnodeOrigin.parse(annotation(TOP_NODE_ANNOTATION)));
+          new SubtreeOwnership(annotation(Labels.OWNER), previousOwners),
+          parseNames(annotation(Labels.GRANTED)),
+          parseNames(annotation(Labels.FORMER_USERS)),
+          RootZnodeOrigin.parse(annotation(Labels.TOP_NODE)));
     }
 
     private String annotation(String key) {
@@ -90,13 +84,12 @@ record ZnodeConfigMaps(KubernetesClient client) {
       CurrentConfigMap current) {
     var previousOwners = savedState.ownership().previousOwners();
     var annotations = new TreeMap<String, String>();
-    annotations.put(GRANTED_ANNOTATION, String.join(",", savedState.granted()));
-    annotations.put(OWNER_ANNOTATION, savedState.ownership().owner());
-    annotations.put(FORMER_OWNERS_ANNOTATION, SubtreeOwnership.formatExpiries(previousOwners));
-    annotations.put(
-        TOP_NODE_ANNOTATION, savedState.rootOrigin().map(RootZnodeOrigin::text).orElse(""));
+    annotations.put(Labels.GRANTED, String.join(",", savedState.granted()));
+    annotations.put(Labels.OWNER, savedState.ownership().owner());
+    annotations.put(Labels.FORMER_OWNERS, SubtreeOwnership.formatExpiries(previousOwners));
+    annotations.put(Labels.TOP_NODE, savedState.rootOrigin().map(RootZnodeOrigin::text).orElse(""));
     if (!savedState.formerUsers().isEmpty()) {
-      annotations.put(FORMER_USERS_ANNOTATION, String.join(",", savedState.formerUsers()));
+      annotations.put(Labels.FORMER_USERS, String.join(",", savedState.formerUsers()));
     }
     var metadata = OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations);
     var data = ConnectionDetails.entries(ensemble.ensemble(), ensemble.topology(), path);

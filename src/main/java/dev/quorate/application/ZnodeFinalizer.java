@@ -6,6 +6,7 @@ import dev.quorate.application.tree.SubtreeProvisioner;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
 import dev.quorate.runtime.write.ApiRejection;
@@ -37,7 +38,7 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
   /** Adds the finalizer if a deletion needs cleanup, and removes it otherwise. */
   static void updateFinalizer(ZookeeperZnode znode, Context<ZookeeperZnode> context) {
     boolean needsCleanup = needsCleanup(znode);
-    if (needsCleanup != znode.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER)) {
+    if (needsCleanup != znode.hasFinalizer(Labels.ZNODE_FINALIZER)) {
       setFinalizer(context, needsCleanup);
     }
   }
@@ -73,12 +74,11 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
               var changed = serialization.clone(znode);
               boolean _ =
                   isDesired
-                      ? changed.addFinalizer(UserZnodeIndex.ZNODE_FINALIZER)
-                      : changed.removeFinalizer(UserZnodeIndex.ZNODE_FINALIZER);
+                      ? changed.addFinalizer(Labels.ZNODE_FINALIZER)
+                      : changed.removeFinalizer(Labels.ZNODE_FINALIZER);
               return changed;
             },
-            znode ->
-                znode != null && znode.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER) != isDesired,
+            znode -> znode != null && znode.hasFinalizer(Labels.ZNODE_FINALIZER) != isDesired,
             true);
   }
 
@@ -101,7 +101,7 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
         };
     if (blocker.isEmpty()) {
       // Do not use the SDK here, because it would keep the deleted resource in its cache.
-      new ObjectWriter(context.getClient()).removeFinalizer(znode, UserZnodeIndex.ZNODE_FINALIZER);
+      new ObjectWriter(context.getClient()).removeFinalizer(znode, Labels.ZNODE_FINALIZER);
     }
     return blocker.map(cause -> deletionBlocked(znode, cause));
   }
@@ -147,7 +147,7 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
     var live = client.resource(znode).get();
     return live != null
         && live.getMetadata().getUid().equals(znode.getMetadata().getUid())
-        && live.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER)
+        && live.hasFinalizer(Labels.ZNODE_FINALIZER)
         && deletesData(live);
   }
 

@@ -80,7 +80,7 @@ record ZnodeReconciler(
    */
   private UpdateControl<ZookeeperZnode> finalizeDeletion(
       ZookeeperZnode znode, Context<ZookeeperZnode> context) {
-    if (!znode.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER)) {
+    if (!znode.hasFinalizer(Labels.ZNODE_FINALIZER)) {
       return UpdateControl.noUpdate();
     }
     if (ZnodeFinalizer.deletesData(znode)

@@ -17,9 +17,6 @@ public record JoinQueue(Map<MemberId, String> waitingPods, Map<MemberId, String>
   /** The name of the init container. */
   public static final String CONTAINER = "quorate-join-queue";
 
-  /** The key of the waiting pods in the membership ConfigMap. */
-  public static final String WAITING_KEY = "join-waiting";
-
   /** Returns when the member's turn came; empty if it still waits, or never had to. */
   public Optional<Instant> startTime(MemberId id) {
     return Optional.ofNullable(startTimes.get(id)).flatMap(Timestamps::parse);

@@ -4,8 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The label and annotation keys that the operator uses, and the label sets that select the objects
- * of one ensemble.
+ * All of Quorate's label, annotation and finalizer keys, and the label sets that select the objects
+ * of one ensemble. Each key is named after its value, and has an entry in {@code
+ * docs/development/stored-state.md}.
  */
 public final class Labels {
   public static final String GROUP = "zookeeper.quorate.dev";
@@ -14,18 +15,110 @@ public final class Labels {
   /** The kubectl option that prevents Flux from removing an annotation that is not in Git. */
   public static final String FLUX_FIELD_MANAGER_OPTION = "--field-manager=flux-client-side-apply";
 
+  // Labels of the objects of an ensemble
+
+  /** The application: {@code zookeeper}, or {@code quorate} for the operator itself. */
   public static final String NAME = "app.kubernetes.io/name";
+
+  /** {@link #MANAGER} on the objects that the operator watches. */
   public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+
+  /** Distinguishes the operator's EndpointSlices from those of Kubernetes. */
   public static final String SLICE_MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+
+  /** {@code server} or {@code backup}. */
   public static final String COMPONENT = "app.kubernetes.io/component";
+
+  /** The name of the ZookeeperCluster. */
   public static final String CLUSTER = GROUP + "/cluster";
+
+  /** The {@link Role} of a member. Pods without it are not members. */
   public static final String ROLE = GROUP + "/role";
+
+  /** The label in which a StatefulSet stores the name of each pod. */
+  public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
+  // ZookeeperCluster
+
+  /** Annotation on the cluster resource: a new value triggers a rolling restart. */
+  public static final String RESTART_AT = GROUP + "/restart-at";
+
+  /** Annotation on the cluster resource: {@code "true"} makes the next change wait for approval. */
+  public static final String PLAN = GROUP + "/plan";
+
+  /** Annotation on the cluster resource: the hash of the plan that the user approves. */
+  public static final String APPROVE = GROUP + "/approve";
+
+  /**
+   * Annotation on the cluster resource: {@code "true"} disables plaintext even if clients still use
+   * it.
+   */
+  public static final String REFUSE_PLAINTEXT = GROUP + "/refuse-plaintext";
+
+  /**
+   * Annotation on the cluster resource: {@code "true"} requires or disables SASL even if that locks
+   * out clients.
+   */
+  public static final String FORCE_SASL_CHANGE = GROUP + "/force-sasl-change";
+
+  /**
+   * Annotation on the cluster resource: {@code "true"} replaces pods without a dry run of the new
+   * pod.
+   */
+  public static final String SKIP_ADMISSION_CHECK = GROUP + "/skip-admission-check";
+
+  /**
+   * Annotation on the cluster resource: the time at which the next step of a CA rotation may be
+   * performed.
+   */
+  public static final String RENEW_AUTHORITIES = GROUP + "/renew-authorities";
+
+  /**
+   * Annotation on the cluster resource: the member whose data the ensemble recovers from after a
+   * permanent loss of the majority. Each value is processed once; a suffix after the member's name
+   * distinguishes repeated requests.
+   */
+  public static final String RECOVER_FROM = GROUP + "/recover-from";
+
+  /**
+   * Annotation on the cluster resource: the backup in {@code spec.restoreFrom} to restore in place.
+   * Each value is processed once, as for {@link #RECOVER_FROM}.
+   */
+  public static final String RESTORE = GROUP + "/restore";
+
+  /** Annotation on any protected object: {@code "true"} allows its deletion. */
+  public static final String ALLOW_DELETION = GROUP + "/allow-deletion";
+
+  // Member pods
+
+  /**
+   * Annotation on a member's pod: {@code "true"} replaces the member and its volume. On a PVC, the
+   * value is the UID of the pod that had the request; that pod may no longer exist.
+   */
+  public static final String REPLACE = GROUP + "/replace";
+
+  /** Annotation on a member's pod: {@code "true"} restarts this member as soon as it is safe. */
+  public static final String RESTART = GROUP + "/restart";
+
+  /**
+   * Annotation on the canary, the first pod with a new revision: {@link #ACCEPTED} lets the rollout
+   * continue.
+   */
+  public static final String CANARY = GROUP + "/canary";
+
+  public static final String ACCEPTED = "accepted";
 
   /**
    * Pod annotation: the revision of the configuration and pod template that the pod was created
    * from.
    */
   public static final String REVISION = GROUP + "/revision";
+
+  /** Appended to the revision of a pod whose host aliases no longer reach the other members. */
+  public static final String STALE_ADDRESSES_SUFFIX = "-former-addresses";
+
+  /** Appended to the revision of a pod that was created from a manually edited StatefulSet. */
+  public static final String EDITED_SUFFIX = "-edited";
 
   /**
    * Pod annotation: {@code "true"} if the member may start with an empty database, {@code "false"}
@@ -37,13 +130,7 @@ public final class Labels {
    * Pod annotation: how long the operator had waited for the server to start when it last retried
    * the start.
    */
-  public static final String START_WAIT_TIME = GROUP + "/start-awaited";
-
-  /** Appended to the revision of a pod whose host aliases no longer reach the other members. */
-  public static final String STALE_ADDRESSES_SUFFIX = "-former-addresses";
-
-  /** Appended to the revision of a pod that was created from a manually edited StatefulSet. */
-  public static final String EDITED_SUFFIX = "-edited";
+  public static final String START_AWAITED = GROUP + "/start-awaited";
 
   /** Pod annotation: the init containers that come from the pod template in the spec. */
   public static final String INIT_CONTAINERS = GROUP + "/init-containers";
@@ -57,8 +144,8 @@ public final class Labels {
   /** Pod annotation: the restore or recovery that the pod expects in the membership ConfigMap. */
   public static final String HISTORY = GROUP + "/history";
 
-  /** PVC annotation: the record of {@link PvcSettings}. */
-  public static final String PVC_SETTINGS = GROUP + "/settings";
+  /** Pod annotation: a fingerprint of how the pod restores {@code spec.restoreFrom}. */
+  public static final String RESTORE_SOURCE = GROUP + "/restore-source";
 
   /** Pod annotation: the server's {@link TlsStage}; absent for plaintext. */
   public static final String TLS = GROUP + "/tls";
@@ -87,34 +174,23 @@ public final class Labels {
   public static final String SASL_REVISION = GROUP + "/sasl-revision";
 
   /**
-   * Annotation on the cluster resource: {@code "true"} requires or disables SASL even if that locks
-   * out clients.
+   * The annotation that {@code kubectl rollout restart} adds to the pod template of a StatefulSet.
    */
-  public static final String FORCE_SASL_CHANGE = GROUP + "/force-sasl-change";
+  public static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
   /**
-   * Annotation on the cluster resource: {@code "true"} replaces pods without a dry run of the new
-   * pod.
+   * The annotation that selects the default container for {@code kubectl logs} and {@code kubectl
+   * exec}.
    */
-  public static final String SKIP_ADMISSION_CHECK = GROUP + "/skip-admission-check";
+  public static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
+
+  // PVCs
 
   /**
    * PVC annotation: the version (hex) of the dynamic configuration in which this PVC's member is a
    * current member.
    */
   public static final String FORMED = GROUP + "/formed";
-
-  /** PVC annotation: the {@link DataLayout} with which a voter has written its volumes. */
-  public static final String LAYOUT = GROUP + "/layout";
-
-  /** PVC annotation: the {@link PvcOrigin}, which the PVC gets from its volumeClaimTemplate. */
-  public static final String CREATED_FOR = GROUP + "/created-for";
-
-  /** Pod annotation: a fingerprint of how the pod restores {@code spec.restoreFrom}. */
-  public static final String RESTORE_SOURCE = GROUP + "/restore-source";
-
-  /** PVC annotation: the {@code spec.restoreFrom} with which the volume is in use. */
-  public static final String RESTORE_FROM = GROUP + "/restore-from";
 
   /**
    * PVC annotation: the IDs of the voters in the configuration of {@link #FORMED}, for example
@@ -128,6 +204,9 @@ public final class Labels {
    */
   public static final String LEFT = GROUP + "/left";
 
+  /** PVC annotation: the {@link DataLayout} with which a voter has written its volumes. */
+  public static final String LAYOUT = GROUP + "/layout";
+
   /**
    * PVC annotation: the UID of the pod whose data must be set aside, and the time of that decision.
    */
@@ -136,44 +215,16 @@ public final class Labels {
   /** PVC annotation: the UID of the pod in which the member joined the running ensemble. */
   public static final String JOINED_POD = GROUP + "/joined-pod";
 
-  /**
-   * Annotation on a pravega resource: {@code "true"} makes the operator leave that resource alone.
-   */
-  public static final String IGNORE = GROUP + "/ignore";
+  /** PVC annotation: the {@code spec.restoreFrom} with which the volume is in use. */
+  public static final String RESTORE_FROM = GROUP + "/restore-from";
 
-  /** Annotation on the cluster resource: a new value triggers a rolling restart. */
-  public static final String RESTART_AT = GROUP + "/restart-at";
+  /** PVC annotation: the {@link PvcOrigin}, which the PVC gets from its volumeClaimTemplate. */
+  public static final String CREATED_FOR = GROUP + "/created-for";
 
-  /** Annotation on the cluster resource: {@code "true"} makes the next change wait for approval. */
-  public static final String PLAN = GROUP + "/plan";
+  /** PVC annotation: the record of {@link PvcSettings}. */
+  public static final String SETTINGS = GROUP + "/settings";
 
-  /** Annotation on the cluster resource: the hash of the plan that the user approves. */
-  public static final String APPROVE = GROUP + "/approve";
-
-  /**
-   * Annotation on the cluster resource: {@code "true"} disables plaintext even if clients still use
-   * it.
-   */
-  public static final String REFUSE_PLAINTEXT = GROUP + "/refuse-plaintext";
-
-  /**
-   * Annotation on the cluster resource: the time at which the next step of a CA rotation may be
-   * performed.
-   */
-  public static final String RENEW_CAS = GROUP + "/renew-authorities";
-
-  /**
-   * Annotation on the cluster resource: the member whose data the ensemble recovers from after a
-   * permanent loss of the majority. Each value is processed once; a suffix after the member's name
-   * distinguishes repeated requests.
-   */
-  public static final String RECOVER_FROM = GROUP + "/recover-from";
-
-  /**
-   * Annotation on the cluster resource: the backup in {@code spec.restoreFrom} to restore in place.
-   * Each value is processed once, as for {@link #RECOVER_FROM}.
-   */
-  public static final String RESTORE = GROUP + "/restore";
+  // ZookeeperUser and its Secret
 
   /** Annotation on a ZookeeperUser: a new value rotates the password or certificate. */
   public static final String ROTATE_AT = GROUP + "/rotate-at";
@@ -187,51 +238,118 @@ public final class Labels {
   /** Secret label: the ZookeeperUser that the Secret belongs to. */
   public static final String USER = GROUP + "/user";
 
+  /**
+   * Annotation on the Secret of a user or the ConfigMap of a znode: the UID of the owner. It
+   * distinguishes an object left by an earlier resource, which needs a new owner reference, from an
+   * object whose owner reference a user removed in order to keep it.
+   */
+  public static final String MADE_FOR = GROUP + "/made-for";
+
+  /** Secret annotation: the ACL identity of the current credentials. */
+  public static final String LOGIN = GROUP + "/login";
+
+  /** Secret annotation: when the Secret got its current credentials. */
+  public static final String PASSWORD_CHANGED_AT = GROUP + "/password-changed-at";
+
+  /** Secret annotation: the previous logins, each with the end of its grace period. */
+  public static final String FORMER_LOGINS = GROUP + "/former-logins";
+
+  /**
+   * The annotation in which earlier releases stored the previous login. Its grace period starts at
+   * the time of the change.
+   */
+  public static final String FORMER_DIGEST = GROUP + "/former-digest";
+
+  /** Secret annotation: what distinguishes the user's certificates from revoked ones. */
+  public static final String SUBJECT_SUFFIX = GROUP + "/subject-suffix";
+
+  /** Secret annotation: the last {@link #REVOKE_AT} request that was started. */
+  public static final String REVOCATION_STARTED = GROUP + "/revocation-started";
+
+  // ZookeeperZnode and its ConfigMap
+
+  /** The finalizer of a ZookeeperZnode whose deletion requires cleanup in the ensemble. */
+  public static final String ZNODE_FINALIZER = GROUP + "/znode";
+
   /** ConfigMap label: the ZookeeperZnode that the ConfigMap belongs to. */
   public static final String ZNODE = GROUP + "/znode";
+
+  /** ConfigMap annotation: the owner of the subtree. */
+  public static final String OWNER = GROUP + "/owner";
+
+  /** ConfigMap annotation: the previous owners, each with the end of its grace period. */
+  public static final String FORMER_OWNERS = GROUP + "/former-owners";
+
+  /** ConfigMap annotation: the users to whom the operator has granted permissions. */
+  public static final String GRANTED = GROUP + "/granted";
+
+  /** ConfigMap annotation: the users and SASL logins that once had a grant. */
+  public static final String FORMER_USERS = GROUP + "/former-users";
+
+  /** ConfigMap annotation: whether the operator created or adopted the root znode. */
+  public static final String TOP_NODE = GROUP + "/top-node";
+
+  // Backups and their pods
+
+  /** Label of a ZookeeperBackup: the schedule that created it. */
+  public static final String SCHEDULE = GROUP + "/schedule";
 
   /** Label of a backup pod: the ensemble whose data it copies. */
   public static final String BACKUP_OF = GROUP + "/backup-of";
 
   /** Label of a pod that mounts a PVC with backups: identifies that PVC. */
-  public static final String BACKUP_PVC = GROUP + "/backup-claim";
+  public static final String BACKUP_CLAIM = GROUP + "/backup-claim";
 
   /** Label of a pod that archives the transaction log: the name of its backup schedule. */
-  public static final String LOG_ARCHIVE_OF = GROUP + "/log-of";
+  public static final String LOG_OF = GROUP + "/log-of";
 
-  /** Label of a ZookeeperBackup: the schedule that created it. */
-  public static final String SCHEDULE = GROUP + "/schedule";
+  // Objects of an adoption or migration
 
-  /**
-   * Annotation on a member's pod: {@code "true"} replaces the member and its volume. On a PVC, the
-   * value is the UID of the pod that had the request; that pod may no longer exist.
-   */
-  public static final String REPLACE = GROUP + "/replace";
+  /** StatefulSet annotation: the original update strategy, until the source has restarted. */
+  public static final String UPDATE_STRATEGY = GROUP + "/update-strategy";
 
-  /** Annotation on a member's pod: {@code "true"} restarts this member as soon as it is safe. */
-  public static final String RESTART = GROUP + "/restart";
+  /** StatefulSet annotation: the deleted pravega resource, for a rollback. */
+  public static final String PREVIOUS_OWNER = GROUP + "/previous-owner";
 
-  /**
-   * Annotation on the canary, the first pod with a new revision: {@link #ACCEPTED} lets the rollout
-   * continue.
-   */
-  public static final String CANARY = GROUP + "/canary";
+  /** The annotation that holds a Service's original spec. */
+  public static final String BEFORE_MOVE = GROUP + "/before-move";
 
-  public static final String ACCEPTED = "accepted";
+  /** The admission policy zookeeper-protect-migrated guards the objects with this label. */
+  public static final String MIGRATED_TO = GROUP + "/migrated-to";
 
-  /** The label in which a StatefulSet stores the name of each pod. */
-  public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+  /** Marks the Secrets that {@code adopt start} has created, with the name of the cluster. */
+  public static final String COPIED_FOR = GROUP + "/copied-for";
 
-  /**
-   * The annotation that {@code kubectl rollout restart} adds to the pod template of a StatefulSet.
-   */
-  public static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
+  /** Annotation on the rollback Secret: the StatefulSet whose objects it holds. */
+  public static final String STATEFULSET_UID = GROUP + "/statefulset-uid";
+
+  // A pravega resource and the ZookeeperCluster that it owns
 
   /**
-   * The annotation that selects the default container for {@code kubectl logs} and {@code kubectl
-   * exec}.
+   * Annotation on a pravega resource: {@code "true"} makes the operator leave that resource alone.
    */
-  public static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
+  public static final String IGNORE = GROUP + "/ignore";
+
+  /** Annotation on a pravega resource: YAML that is merged into the spec of the owned cluster. */
+  public static final String SPEC = GROUP + "/spec";
+
+  /**
+   * Annotation on a pravega resource: {@code "true"} confirms that its clients have the credentials
+   * that the ACLs require.
+   */
+  public static final String ENFORCE_ACLS = GROUP + "/enforce-acls";
+
+  /** Label that selects the owned clusters. */
+  public static final String PRAVEGA_RESOURCE = GROUP + "/pravega-resource";
+
+  /** Annotation on an owned cluster: it has taken over volumes whose files belong to root. */
+  public static final String ROOT_OWNED_FILES = GROUP + "/root-owned-files";
+
+  /**
+   * Annotation on an owned cluster: its members allow pravega's four-letter words. Older clusters
+   * lack it, because changing the commands restarts the members.
+   */
+  public static final String PRAVEGA_COMMANDS = GROUP + "/pravega-commands";
 
   private Labels() {}
 

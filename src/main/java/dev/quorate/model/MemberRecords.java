@@ -11,14 +11,6 @@ import java.util.TreeMap;
 public record MemberRecords(Quarantine quarantine, Spread spread, JoinQueue joinQueue) {
   public static final MemberRecords NONE = parse(Map.of());
 
-  private static final String QUARANTINE = "quarantine";
-  private static final String RELEASED = "quarantine-released";
-  private static final String NODES = "spread-nodes";
-  private static final String VOLUMES = "spread-volumes";
-  private static final String ATTEMPT_POD = "spread-attempt-pod";
-  private static final String ATTEMPT_NODES = "spread-attempt-nodes";
-  private static final String JOIN_STARTED = "join-started";
-
   /**
    * The members that reject client sessions, because their data differs from that of the majority.
    *
@@ -59,13 +51,14 @@ public record MemberRecords(Quarantine quarantine, Spread spread, JoinQueue join
   /** Reads the data of the membership ConfigMap. */
   public static MemberRecords parse(Map<String, String> data) {
     return new MemberRecords(
-        new Quarantine(read(data, QUARANTINE), read(data, RELEASED)),
+        new Quarantine(
+            read(data, RecordKeys.QUARANTINE), read(data, RecordKeys.QUARANTINE_RELEASED)),
         new Spread(
-            read(data, NODES),
-            read(data, VOLUMES),
-            read(data, ATTEMPT_POD),
-            read(data, ATTEMPT_NODES)),
-        new JoinQueue(read(data, JoinQueue.WAITING_KEY), read(data, JOIN_STARTED)));
+            read(data, RecordKeys.SPREAD_NODES),
+            read(data, RecordKeys.SPREAD_VOLUMES),
+            read(data, RecordKeys.SPREAD_ATTEMPT_POD),
+            read(data, RecordKeys.SPREAD_ATTEMPT_NODES)),
+        new JoinQueue(read(data, RecordKeys.JOIN_WAITING), read(data, RecordKeys.JOIN_STARTED)));
   }
 
   private static Map<MemberId, String> read(Map<String, String> data, String key) {
@@ -83,14 +76,14 @@ public record MemberRecords(Quarantine quarantine, Spread spread, JoinQueue join
   /** Returns the keys for the membership ConfigMap, without the empty ones. */
   public Map<String, String> toData() {
     Map<String, String> data = new TreeMap<>();
-    write(data, QUARANTINE, quarantine.volumeUids());
-    write(data, RELEASED, quarantine.releasedPodUids());
-    write(data, NODES, spread.nodes());
-    write(data, VOLUMES, spread.volumeUids());
-    write(data, ATTEMPT_POD, spread.attemptPodUid());
-    write(data, ATTEMPT_NODES, spread.attemptNodes());
-    write(data, JoinQueue.WAITING_KEY, joinQueue.waitingPods());
-    write(data, JOIN_STARTED, joinQueue.startTimes());
+    write(data, RecordKeys.QUARANTINE, quarantine.volumeUids());
+    write(data, RecordKeys.QUARANTINE_RELEASED, quarantine.releasedPodUids());
+    write(data, RecordKeys.SPREAD_NODES, spread.nodes());
+    write(data, RecordKeys.SPREAD_VOLUMES, spread.volumeUids());
+    write(data, RecordKeys.SPREAD_ATTEMPT_POD, spread.attemptPodUid());
+    write(data, RecordKeys.SPREAD_ATTEMPT_NODES, spread.attemptNodes());
+    write(data, RecordKeys.JOIN_WAITING, joinQueue.waitingPods());
+    write(data, RecordKeys.JOIN_STARTED, joinQueue.startTimes());
     return data;
   }
 

@@ -9,13 +9,7 @@ import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
  * has its own range of UIDs and pods with any other UID are rejected.
  */
 public final class PodSecurityDefaults {
-  /**
-   * Membership ConfigMap: how the ensemble's pods get their user ID; absent if the operator sets
-   * it.
-   */
-  public static final String MEMBERSHIP_KEY = "pod-users";
-
-  /** The value of {@link #MEMBERSHIP_KEY} if the Kubernetes cluster assigns the user ID. */
+  /** The value of {@link RecordKeys#POD_USERS} if the Kubernetes cluster assigns the user ID. */
   public static final String ASSIGNED = "assigned";
 
   /**

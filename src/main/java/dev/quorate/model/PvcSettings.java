@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The settings of a PVC that can change while its pod runs. Others also add labels and annotations
- * to a PVC, so the annotation {@link Labels#PVC_SETTINGS} records which ones come from the spec.
+ * to a PVC, so the annotation {@link Labels#SETTINGS} records which ones come from the spec.
  *
  * @param attributesClass the name of the VolumeAttributesClass
  */
@@ -33,7 +33,7 @@ public record PvcSettings(
    */
   public static PvcSettings of(PersistentVolumeClaim pvc) {
     var metadata = pvc.getMetadata();
-    String record = metadata.getAnnotations().getOrDefault(Labels.PVC_SETTINGS, "");
+    String record = metadata.getAnnotations().getOrDefault(Labels.SETTINGS, "");
     return new PvcSettings(
         select(metadata.getLabels(), entries(record, LABEL)),
         select(
@@ -63,7 +63,7 @@ public record PvcSettings(
     annotations.keySet().forEach(key -> record.add(ANNOTATION + key));
     attributesClass.ifPresent(name -> record.add(CLASS + name));
     if (!record.isEmpty()) {
-      all.put(Labels.PVC_SETTINGS, String.join(",", record));
+      all.put(Labels.SETTINGS, String.join(",", record));
     }
     return all;
   }

@@ -1,8 +1,8 @@
 package dev.quorate.model;
 
 /**
- * Container names, ConfigMap keys and Secret keys in the Kubernetes objects of an ensemble. One
- * part of the operator writes them and another part reads them back.
+ * Container names and the keys of credentials in the Kubernetes objects of an ensemble. One part of
+ * the operator writes them and another part reads them back.
  */
 public final class ResourceKeys {
   /**
@@ -33,50 +33,6 @@ public final class ResourceKeys {
 
   /** The container that checks that a backup is readable before members load it. */
   public static final String RESTORE_TRIAL_CONTAINER = "restore-trial";
-
-  /** Membership ConfigMap: one server line per member. */
-  public static final String SERVERS = "servers";
-
-  /** Membership ConfigMap: whether the ensemble has ever had a serving quorum. */
-  public static final String FORMED = "formed";
-
-  /**
-   * Membership ConfigMap: the marker of the history that the data on the volumes must belong to.
-   * See {@link NewHistoryRequest}.
-   */
-  public static final String HISTORY = "history";
-
-  /**
-   * Membership ConfigMap: the AdminServer address that the ensemble was created with. Absent if the
-   * AdminServer was reachable from other pods at that time.
-   */
-  public static final String ADMIN_ADDRESS = "admin-address";
-
-  /** Membership ConfigMap: makes each member without data exit, which proves that it is empty. */
-  public static final String CONFIRM_EMPTY = "confirm-empty";
-
-  /** Membership ConfigMap: the connection limits of the spec. Running members adopt higher ones. */
-  public static final String CONNECTION_LIMITS = "connection-limits";
-
-  /** Membership ConfigMap: makes pods report the number of plaintext client sessions. */
-  public static final String COUNT_PLAINTEXT = "count-plaintext";
-
-  /**
-   * Membership ConfigMap: the UID of the resource, which distinguishes clusters with the same name.
-   */
-  public static final String CLUSTER_UID = "cluster-uid";
-
-  /**
-   * Membership ConfigMap: the ZooKeeper version that the spec last specified, or the default at the
-   * time the cluster was created.
-   */
-  public static final String VERSION = "version";
-
-  /**
-   * Membership ConfigMap: the oldest ZooKeeper version among the members when a member last
-   * responded.
-   */
-  public static final String LAST_RUNNING_VERSION = "ran";
 
   /** Superuser Secret: the user name. */
   public static final String USERNAME = "username";
@@ -145,11 +101,6 @@ public final class ResourceKeys {
   public static final String TLS_KEY = "tls.key";
   public static final String TLS_CA = "ca.crt";
 
-  /**
-   * The key of the rollback Secret: a JSON array of the objects as they were before an adoption.
-   */
-  public static final String ROLLBACK_OBJECTS = "objects.json";
-
   /** The user's Kerberos Secret and the members' credentials Secret: the keytab. */
   public static final String KEYTAB = "keytab";
 
@@ -168,12 +119,6 @@ public final class ResourceKeys {
 
   /** Credentials Secret: the prefix of the keys with additional CAs of client certificates. */
   public static final String CLIENT_CA_PREFIX = "client-ca.";
-
-  /** The last accepted spec, in its ConfigMap. */
-  public static final String ACCEPTED_SPEC = "spec.json";
-
-  /** The key in the same ConfigMap that has the {@link RevisionInputs} by revision. */
-  public static final String REVISIONS = "revisions.json";
 
   private ResourceKeys() {}
 }

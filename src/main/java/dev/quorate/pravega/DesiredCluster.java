@@ -38,21 +38,6 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
   /** Differs from that of the main controller, which applies the status. */
   static final String FIELD_MANAGER = Labels.MANAGER + "-pravega";
 
-  /** Label that selects the owned clusters. */
-  static final String LABEL = Labels.GROUP + "/pravega-resource";
-
-  /** Annotation on a pravega resource: YAML that is merged into the spec of the owned cluster. */
-  static final String SPEC = Labels.GROUP + "/spec";
-
-  /** Annotation on an owned cluster: it has taken over volumes whose files belong to root. */
-  static final String ROOT_FILES = Labels.GROUP + "/root-owned-files";
-
-  /**
-   * Annotation on an owned cluster: its members allow pravega's four-letter words. Older clusters
-   * lack it, because changing the commands restarts the members.
-   */
-  static final String COMMANDS = Labels.GROUP + "/pravega-commands";
-
   /**
    * Converts a resource.
    *
@@ -67,7 +52,7 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
     var spec =
         json.convertValue(
             PravegaCarryOver.of(resource.getSpec(), target, keys, notes), ObjectNode.class);
-    resource.annotation(SPEC).ifPresent(yaml -> merge(parse(yaml), spec));
+    resource.annotation(Labels.SPEC).ifPresent(yaml -> merge(parse(yaml), spec));
     spec.putObject("adopt").put("from", "PravegaResource");
     var manifest =
         new GenericKubernetesResourceBuilder()
@@ -76,9 +61,11 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
             .withNewMetadata()
             .withNamespace(target.names().namespace())
             .withName(target.names().cluster())
-            .addToLabels(LABEL, "true")
-            .addToAnnotations(target.keepsRoot() ? Map.of(ROOT_FILES, "true") : Map.of())
-            .addToAnnotations(target.keepsCommands() ? Map.of(COMMANDS, "true") : Map.of())
+            .addToLabels(Labels.PRAVEGA_RESOURCE, "true")
+            .addToAnnotations(
+                target.keepsRoot() ? Map.of(Labels.ROOT_OWNED_FILES, "true") : Map.of())
+            .addToAnnotations(
+                target.keepsCommands() ? Map.of(Labels.PRAVEGA_COMMANDS, "true") : Map.of())
             .endMetadata()
             .addToAdditionalProperties("spec", spec)
             .build();
@@ -89,7 +76,7 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
   }
 
   private static ObjectNode parse(String yaml) {
-    String field = "metadata.annotations." + SPEC;
+    String field = "metadata.annotations." + Labels.SPEC;
     String remedy = "write fields of Quorate's spec, such as {version: 3.9.6}";
     JsonNode parsed;
     try {

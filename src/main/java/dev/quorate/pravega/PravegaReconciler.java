@@ -227,7 +227,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
 
   /** Backup tools such as Velero restore objects without their owner references. */
   private static boolean isRestoredWithoutOwner(ZookeeperCluster cluster) {
-    return cluster.getMetadata().getLabels().containsKey(DesiredCluster.LABEL)
+    return cluster.getMetadata().getLabels().containsKey(Labels.PRAVEGA_RESOURCE)
         && cluster.getMetadata().getOwnerReferences().isEmpty()
         && !cluster.isMarkedForDeletion();
   }
@@ -273,9 +273,9 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
             resource.getMetadata().getName(),
             defaults.clusterDomain()),
         decisions
-            .map(keys -> keys.contains(DesiredCluster.ROOT_FILES))
+            .map(keys -> keys.contains(Labels.ROOT_OWNED_FILES))
             .orElseGet(() -> !defaults.assignedUsers().orElse(false) && objects.hasVolumes()),
-        decisions.map(keys -> keys.contains(DesiredCluster.COMMANDS)).orElse(true),
+        decisions.map(keys -> keys.contains(Labels.PRAVEGA_COMMANDS)).orElse(true),
         objects::hasServiceAccount);
   }
 
@@ -326,7 +326,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     return List.of(
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(ZookeeperCluster.class, PravegaCluster.class)
-                .withLabelSelector(DesiredCluster.LABEL)
+                .withLabelSelector(Labels.PRAVEGA_RESOURCE)
                 .withSecondaryToPrimaryMapper(cluster -> Set.of(ResourceID.fromResource(cluster)))
                 .build(),
             context));

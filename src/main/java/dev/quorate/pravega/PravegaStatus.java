@@ -134,7 +134,7 @@ final class PravegaStatus {
   void reportIgnored(List<String> notes) {
     String message =
         "these settings have no effect, or a different one: %s. To set a field of the Quorate ZookeeperCluster that this resource owns, use the annotation %s on this resource"
-            .formatted(String.join(". ", notes), DesiredCluster.SPEC);
+            .formatted(String.join(". ", notes), Labels.SPEC);
     if (notes.isEmpty()) {
       conditions.remove(FIELDS_IGNORED);
     } else if (set(FIELDS_IGNORED, true, Reason.FIELDS_IGNORED.text(), message)) {

@@ -28,12 +28,6 @@ import java.util.Optional;
  * survive the takeover.
  */
 record TakeoverCheck(KubernetesClient client, CuratorZooKeeperAdmin admin) {
-  /**
-   * Annotation on a pravega resource: {@code "true"} confirms that its clients have the credentials
-   * that the ACLs require.
-   */
-  static final String ENFORCE_ACLS = Labels.GROUP + "/enforce-acls";
-
   /** Below this, a server that starts or receives a snapshot may run out of memory. */
   private static final double MIN_HEAP_FACTOR = 1.5;
 
@@ -87,7 +81,7 @@ record TakeoverCheck(KubernetesClient client, CuratorZooKeeperAdmin admin) {
   private static Optional<ConditionValue> checkAcls(TreeSurvey survey, PravegaCluster resource) {
     return survey
         .restricted()
-        .filter(_ -> !resource.hasFlag(ENFORCE_ACLS))
+        .filter(_ -> !resource.hasFlag(Labels.ENFORCE_ACLS))
         .flatMap(path ->
             held(
                 ("pravega's servers ignore ACLs, but Quorate enforces them, and znodes such as %s have"
@@ -100,7 +94,7 @@ record TakeoverCheck(KubernetesClient client, CuratorZooKeeperAdmin admin) {
                             resource.getMetadata().getNamespace(),
                             PravegaOperator.RESOURCES,
                             resource.getMetadata().getName(),
-                            ENFORCE_ACLS))));
+                            Labels.ENFORCE_ACLS))));
   }
 
   static Optional<ConditionValue> checkHeap(DataSize size, long heapMebibytes) {

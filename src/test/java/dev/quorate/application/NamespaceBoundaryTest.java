@@ -49,7 +49,7 @@ class NamespaceBoundaryTest extends UserZnodeTestBase {
         metadata: {name: copied, namespace: %s, finalizers: [%s]}
         spec: {clusterRef: {name: zk, namespace: zoo}, path: %s, retention: Delete}
         """
-            .formatted(namespace, UserZnodeIndex.ZNODE_FINALIZER, path));
+            .formatted(namespace, Labels.ZNODE_FINALIZER, path));
     awaitZnode(namespace, "copied", "False " + reason);
 
     delete(fixture.znode(namespace, "copied"));

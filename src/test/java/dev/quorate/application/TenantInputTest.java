@@ -94,8 +94,7 @@ class TenantInputTest extends UserZnodeTestBase {
     var resource = fixture.client().resource(fixture.znode(namespace, name));
     var merge = PatchContext.of(PatchType.JSON_MERGE);
     resource.patch(
-        merge,
-        "{\"metadata\":{\"finalizers\":[\"%s\"]}}".formatted(UserZnodeIndex.ZNODE_FINALIZER));
+        merge, "{\"metadata\":{\"finalizers\":[\"%s\"]}}".formatted(Labels.ZNODE_FINALIZER));
     resource.subresource("status").patch(merge, "{\"status\":{\"configMapName\":\"forged\"}}");
   }
 

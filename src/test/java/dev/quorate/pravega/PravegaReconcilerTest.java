@@ -42,7 +42,7 @@ class PravegaReconcilerTest extends ApiServerTestBase {
                 Yaml.parse(PravegaCluster.class, "{metadata: {name: zk}, spec: {replicas: 3}}"))
             .create();
     var cluster = Yaml.parse(ZookeeperCluster.class, Manifests.ensemble("zk", 3));
-    cluster.getMetadata().setLabels(Map.of(DesiredCluster.LABEL, "true"));
+    cluster.getMetadata().setLabels(Map.of(Labels.PRAVEGA_RESOURCE, "true"));
     orphan = client.resource(cluster).create();
   }
 

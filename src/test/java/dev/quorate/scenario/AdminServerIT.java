@@ -2,7 +2,7 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ServerPort;
 import dev.quorate.testing.Manifests;
 import java.io.IOException;
@@ -29,7 +29,7 @@ class AdminServerIT extends EnsembleTestBase {
         .configMaps()
         .withName("zk-membership")
         .edit(configMap -> {
-          configMap.getData().remove(ResourceKeys.ADMIN_ADDRESS);
+          configMap.getData().remove(RecordKeys.ADMIN_ADDRESS);
           return configMap;
         });
   }

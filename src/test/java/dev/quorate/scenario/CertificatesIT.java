@@ -87,7 +87,8 @@ class CertificatesIT extends EnsembleTestBase {
         new String[] {
           "starts signing certificates", "trust in the old CA ends", "can use TLS or plaintext"
         }) {
-      user.annotate(ZK, Labels.RENEW_CAS, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+      user.annotate(
+          ZK, Labels.RENEW_AUTHORITIES, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
       cluster.await(() ->
           assertThat(user.message(ZK, "Encrypted").replaceAll(" (at|as soon as) .*", ""))
               .endsWith(expectedSuffix));

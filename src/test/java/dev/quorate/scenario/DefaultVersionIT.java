@@ -2,7 +2,7 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -34,7 +34,7 @@ class DefaultVersionIT extends EnsembleTestBase {
   private void awaitRecorded(String version) {
     cluster.await(() ->
         assertThat(membershipConfigMap().get().getData())
-            .containsEntry(ResourceKeys.VERSION, version));
+            .containsEntry(RecordKeys.VERSION, version));
   }
 
   private void awaitRunningVersion(String version) {
@@ -67,7 +67,7 @@ class DefaultVersionIT extends EnsembleTestBase {
     List<String> pods = liveMembers.uids();
     membershipConfigMap()
         .edit(map -> {
-          map.getData().remove(ResourceKeys.VERSION);
+          map.getData().remove(RecordKeys.VERSION);
           return map;
         });
     awaitRecorded(PREVIOUS_DEFAULT);

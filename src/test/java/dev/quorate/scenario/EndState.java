@@ -2,7 +2,7 @@ package dev.quorate.scenario;
 
 import dev.quorate.ensemble.observe.ClusterObjectReader;
 import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class EndState {
   private static final List<String> CONTENT_FIELDS = List.of("spec", "data", "immutable", "type");
   private static final List<String> GENERATED_FIELDS =
-      List.of("volumeName", "clusterIP", "clusterIPs", "nodeName", ResourceKeys.CLUSTER_UID);
+      List.of("volumeName", "clusterIP", "clusterIPs", "nodeName", RecordKeys.CLUSTER_UID);
 
   /** The paths at which an ensemble records what has happened to it. */
   private static final Pattern PAST =
@@ -97,7 +97,7 @@ final class EndState {
     description.put("labels", sorted(meta.getLabels()));
     var annotations = sorted(meta.getAnnotations());
     // These depend only on how quickly a member starts and is observed.
-    annotations.keySet().removeAll(Set.of(Labels.JOINED_POD, Labels.START_WAIT_TIME));
+    annotations.keySet().removeAll(Set.of(Labels.JOINED_POD, Labels.START_AWAITED));
     description.put("annotations", annotations.keySet());
     description.put(
         "owners", meta.getOwnerReferences().stream().map(OwnerReference::getName).toList());

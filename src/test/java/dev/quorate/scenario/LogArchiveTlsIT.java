@@ -44,7 +44,7 @@ class LogArchiveTlsIT extends EnsembleTestBase {
     assertWriteIsArchived(log, first);
 
     for (var next : List.of("starts signing certificates at", "trust in the old CA ends at")) {
-      user.annotate(ZK, Labels.RENEW_CAS, Instant.now().plusSeconds(1).toString());
+      user.annotate(ZK, Labels.RENEW_AUTHORITIES, Instant.now().plusSeconds(1).toString());
       cluster.await(() -> assertThat(user.message(ZK, "Encrypted")).contains(next));
     }
     var before = liveMembers.uids();

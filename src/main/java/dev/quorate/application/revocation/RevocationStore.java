@@ -4,6 +4,7 @@ import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MergePatch;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.SecretData;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.RequestFailedException;
@@ -24,8 +25,6 @@ import java.util.stream.Collectors;
  * restore of older data.
  */
 public record RevocationStore(KubernetesClient client, Ensemble ensemble) {
-  private static final String COPY = "revocations";
-
   public String secretName() {
     var metadata = AuthSecrets.emptyRevokedUsers(ensemble).getMetadata();
     return metadata.getNamespace() + "/" + metadata.getName();
@@ -76,7 +75,7 @@ public record RevocationStore(KubernetesClient client, Ensemble ensemble) {
   public Revocations synchronize(OperatorZnodes znodes, Consumer<String> onRepaired)
       throws RequestFailedException {
     var texts = new TreeMap<String, String>();
-    for (var line : znodes.read(COPY).orElse("").lines().toList()) {
+    for (var line : znodes.read(RecordKeys.REVOCATIONS).orElse("").lines().toList()) {
       var parts = line.split(" ", 2);
       texts.put(parts[0], parts[parts.length - 1]);
     }
@@ -92,7 +91,7 @@ public record RevocationStore(KubernetesClient client, Ensemble ensemble) {
       }
     }
     znodes.write(
-        COPY,
+        RecordKeys.REVOCATIONS,
         merged.texts().entrySet().stream()
             .map(entry -> entry.getKey() + " " + entry.getValue().replaceAll("\\R", ""))
             .collect(Collectors.joining("\n")));

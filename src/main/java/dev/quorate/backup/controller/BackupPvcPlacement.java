@@ -40,7 +40,7 @@ record BackupPvcPlacement(KubernetesClient client) {
             .anyMatch(user -> user.isMarkedForDeletion() || pvcUsers.isOnUnreachableNode(user));
     var member =
         pvcUsers.all().stream()
-            .filter(user -> !hasLabel(user, Labels.BACKUP_PVC) && hasLabel(user, Labels.POD_NAME))
+            .filter(user -> !hasLabel(user, Labels.BACKUP_CLAIM) && hasLabel(user, Labels.POD_NAME))
             .map(user -> Map.of(Labels.POD_NAME, OwnedPods.name(user)))
             .findFirst();
     return isNodeLost

@@ -235,7 +235,7 @@ record LogArchivePods(
    */
   private static boolean blocksRestore(CachedEnsemble cached, Pod desired) {
     return cached.topology().data().restoring()
-        && desired.getMetadata().getLabels().containsKey(Labels.BACKUP_PVC);
+        && desired.getMetadata().getLabels().containsKey(Labels.BACKUP_CLAIM);
   }
 
   private Pod buildDesiredPod(

@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -23,7 +24,6 @@ import java.util.Optional;
  * owner, because it must outlive the resources. An annotation would not be in a manifest from Git.
  */
 record RestoreRuns(ObjectWriter writer) {
-  private static final String CONFIG_MAP = "quorate-subtree-restores";
   private static final int MAX_RUNS = 100;
 
   /**
@@ -127,7 +127,7 @@ record RestoreRuns(ObjectWriter writer) {
     return new ConfigMapBuilder()
         .withNewMetadata()
         .withNamespace(restore.getMetadata().getNamespace())
-        .withName(CONFIG_MAP)
+        .withName(RecordKeys.QUORATE_SUBTREE_RESTORES)
         .addToLabels(Labels.MANAGED_BY, Labels.MANAGER)
         .endMetadata()
         .build();

@@ -4,7 +4,7 @@ import dev.quorate.backup.Directories;
 import dev.quorate.backup.Fsync;
 import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.storage.BackupKey;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreResult;
 import dev.quorate.model.job.RestoreTask;
@@ -121,12 +121,12 @@ public record RestoreJob(
 
   private boolean isHistoryPublished() throws IOException {
     return task.history() == null
-        || readFirstLine(Path.of(task.membership(), HISTORY_FILE)).equals(task.history());
+        || readFirstLine(Path.of(task.membership(), RecordKeys.HISTORY)).equals(task.history());
   }
 
   private Optional<String> findSkipReason(Path data) throws IOException {
-    if (!readFirstLine(Path.of(task.membership(), "servers")).equals(task.server())
-        || Files.readAllLines(Path.of(task.membership(), "servers")).size() != 1) {
+    if (!readFirstLine(Path.of(task.membership(), RecordKeys.SERVERS)).equals(task.server())
+        || Files.readAllLines(Path.of(task.membership(), RecordKeys.SERVERS)).size() != 1) {
       return Optional.of("this member is not the only one in the membership list");
     }
     if (task.history() != null) {
@@ -136,7 +136,7 @@ public record RestoreJob(
           ? Optional.empty()
           : Optional.of("the restore has already finished or has not started yet");
     }
-    if (readFirstLine(Path.of(task.membership(), ResourceKeys.FORMED)).equals("true")
+    if (readFirstLine(Path.of(task.membership(), RecordKeys.FORMED)).equals("true")
         || isRestoredForThisCluster(data)) {
       return Optional.of("the restore has already finished");
     }
@@ -157,7 +157,7 @@ public record RestoreJob(
   }
 
   private String clusterUid() throws IOException {
-    return readFirstLine(Path.of(task.membership(), ResourceKeys.CLUSTER_UID));
+    return readFirstLine(Path.of(task.membership(), RecordKeys.CLUSTER_UID));
   }
 
   /** Returns an empty string if the file does not exist. */

@@ -35,9 +35,6 @@ import java.util.stream.Stream;
  * repeated after each scale-down.
  */
 public final class SourceNameRedirector {
-  /** The annotation that holds a Service's original spec. */
-  private static final String ORIGINAL_SPEC_ANNOTATION = Labels.GROUP + "/before-move";
-
   private final KubernetesClient client;
   private final String namespace;
   private final StatefulSet statefulSet;
@@ -130,7 +127,7 @@ public final class SourceNameRedirector {
   }
 
   private Service originalOf(Service service) {
-    String saved = service.getMetadata().getAnnotations().get(ORIGINAL_SPEC_ANNOTATION);
+    String saved = service.getMetadata().getAnnotations().get(Labels.BEFORE_MOVE);
     return saved == null
         ? service
         : new ServiceBuilder(service)
@@ -145,7 +142,7 @@ public final class SourceNameRedirector {
         new ServiceBuilder(service)
             .editMetadata()
             .addToAnnotations(
-                ORIGINAL_SPEC_ANNOTATION, client.getKubernetesSerialization().asJson(original))
+                Labels.BEFORE_MOVE, client.getKubernetesSerialization().asJson(original))
             .endMetadata()
             .build();
     if (to.namespace().equals(namespace)) {
@@ -224,8 +221,7 @@ public final class SourceNameRedirector {
 
   private Stream<Service> redirectedServices() {
     return clientServices()
-        .filter(service ->
-            service.getMetadata().getAnnotations().containsKey(ORIGINAL_SPEC_ANNOTATION));
+        .filter(service -> service.getMetadata().getAnnotations().containsKey(Labels.BEFORE_MOVE));
   }
 
   private static EndpointSlice newEndpointSlice(StatefulSet statefulSet) {
@@ -272,7 +268,7 @@ public final class SourceNameRedirector {
 
   private String undoRedirect(Service service) {
     var original = originalOf(service);
-    original.getMetadata().getAnnotations().remove(ORIGINAL_SPEC_ANNOTATION);
+    original.getMetadata().getAnnotations().remove(Labels.BEFORE_MOVE);
     if (service.getSpec().getType().equals("ExternalName")
         && !"None".equals(original.getSpec().getClusterIP())) {
       // The ClusterIP was released when the Service became an ExternalName.

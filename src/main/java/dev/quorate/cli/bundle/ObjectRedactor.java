@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.cli.text.OutputFormat;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.SecretRedactor;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +32,10 @@ public final class ObjectRedactor {
       }
     }
     // Inside a text, the names of fields and environment variables would not be recognized.
-    if (tree.path("data") instanceof ObjectNode data && data.has(ResourceKeys.ACCEPTED_SPEC)) {
-      data.set(ResourceKeys.ACCEPTED_SPEC, parse(data.get(ResourceKeys.ACCEPTED_SPEC).asText()));
+    if (tree.path("data") instanceof ObjectNode data && data.has(RecordKeys.SPEC_JSON)) {
+      data.set(RecordKeys.SPEC_JSON, parse(data.get(RecordKeys.SPEC_JSON).asText()));
       // A weak password could be guessed from its hash.
-      data.remove(ResourceKeys.REVISIONS);
+      data.remove(RecordKeys.REVISIONS_JSON);
     }
     redact(tree);
     return OutputFormat.toYaml(tree);

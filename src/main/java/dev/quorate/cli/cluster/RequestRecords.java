@@ -2,7 +2,7 @@ package dev.quorate.cli.cluster;
 
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.TaskJson;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -20,14 +20,14 @@ public record RequestRecords(ApiConnection apiConnection, String cluster) {
 
   /** Whether the request is recorded in this state. */
   public boolean isInState(Request.Kind kind, String value, Request.State state) {
-    return read(names().requestsConfigMap(), RequestHistory.CONFIG_MAP_KEY).stream()
+    return read(names().requestsConfigMap(), RecordKeys.REQUESTS_JSON).stream()
         .flatMap(json -> parse(json).requests().stream())
         .anyMatch(r -> r.kind() == kind && r.value().equals(value) && r.state() == state);
   }
 
   /** Whether the operator has begun the history with this marker, which it then completes. */
   public boolean hasBegunHistory(String marker) {
-    return read(names().membershipConfigMap(), ResourceKeys.HISTORY).equals(Optional.of(marker));
+    return read(names().membershipConfigMap(), RecordKeys.HISTORY).equals(Optional.of(marker));
   }
 
   private RequestHistory parse(String json) {

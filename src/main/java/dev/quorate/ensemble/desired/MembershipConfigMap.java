@@ -5,7 +5,7 @@ import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Topology;
 import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -24,30 +24,30 @@ final class MembershipConfigMap {
 
   static ConfigMap of(Ensemble ensemble, Topology topology) {
     var data = new TreeMap<>(topology.data().memberRecords().toData());
-    data.put(ResourceKeys.CLUSTER_UID, ensemble.owner().uid());
-    data.put(ResourceKeys.FORMED, Boolean.toString(topology.formed()));
-    data.put(ResourceKeys.SERVERS, new QuorumConfig(0, topology.servers()).renderForJoiners());
-    data.put(ResourceKeys.VERSION, ensemble.version().toString());
-    data.put(ResourceKeys.CONNECTION_LIMITS, connectionLimits(ensemble));
+    data.put(RecordKeys.CLUSTER_UID, ensemble.owner().uid());
+    data.put(RecordKeys.FORMED, Boolean.toString(topology.formed()));
+    data.put(RecordKeys.SERVERS, new QuorumConfig(0, topology.servers()).renderForJoiners());
+    data.put(RecordKeys.VERSION, ensemble.version().toString());
+    data.put(RecordKeys.CONNECTION_LIMITS, connectionLimits(ensemble));
     topology
         .data()
         .lastRunningVersion()
-        .ifPresent(version -> data.put(ResourceKeys.LAST_RUNNING_VERSION, version.toString()));
-    topology.data().history().ifPresent(marker -> data.put(ResourceKeys.HISTORY, marker));
+        .ifPresent(version -> data.put(RecordKeys.RAN, version.toString()));
+    topology.data().history().ifPresent(marker -> data.put(RecordKeys.HISTORY, marker));
     if (topology.data().needsEmptyConfirmation()) {
-      data.put(ResourceKeys.CONFIRM_EMPTY, "true");
+      data.put(RecordKeys.CONFIRM_EMPTY, "true");
     }
     if (topology.security().has(Security.Flag.ADMIN_ON_LOOPBACK)) {
-      data.put(ResourceKeys.ADMIN_ADDRESS, AdminServerAddress.LOOPBACK);
+      data.put(RecordKeys.ADMIN_ADDRESS, AdminServerAddress.LOOPBACK);
     }
     if (ensemble
         .tls()
         .map(tlsSettings -> tlsSettings.required() && !tlsSettings.forceRejectPlaintext())
         .orElse(topology.tls().servesTls())) {
-      data.put(ResourceKeys.COUNT_PLAINTEXT, "true");
+      data.put(RecordKeys.COUNT_PLAINTEXT, "true");
     }
     if (ensemble.pod().securityContext().filter(PodSecurityDefaults::isUserAssigned).isPresent()) {
-      data.put(PodSecurityDefaults.MEMBERSHIP_KEY, PodSecurityDefaults.ASSIGNED);
+      data.put(RecordKeys.POD_USERS, PodSecurityDefaults.ASSIGNED);
     }
     return new ConfigMapBuilder()
         .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().membershipConfigMap()))

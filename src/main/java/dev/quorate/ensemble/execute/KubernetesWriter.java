@@ -206,7 +206,7 @@ final class KubernetesWriter implements ClusterWriter {
   public WriteResult retryStart(Action.RetryStart action) {
     return attempts.runChange(
         action,
-        () -> annotatePod(action.pod(), action.uid(), Labels.START_WAIT_TIME, action.elapsed()));
+        () -> annotatePod(action.pod(), action.uid(), Labels.START_AWAITED, action.elapsed()));
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -25,8 +25,6 @@ import java.util.Objects;
  * them. They are stored in a Secret, because a pod template may contain passwords.
  */
 record RollbackSecretWriter(KubernetesClient client, Ensemble ensemble) {
-  private static final String STATEFUL_SET_UID = Labels.GROUP + "/statefulset-uid";
-
   /**
    * Saves the objects once for each StatefulSet, because the adoption may have changed them since.
    */
@@ -34,7 +32,8 @@ record RollbackSecretWriter(KubernetesClient client, Ensemble ensemble) {
     String name = ensemble.names().rollbackSecret();
     var saved = read(Secret.class, name);
     if (saved != null
-        && statefulSetUid.equals(saved.getMetadata().getAnnotations().get(STATEFUL_SET_UID))) {
+        && statefulSetUid.equals(
+            saved.getMetadata().getAnnotations().get(Labels.STATEFULSET_UID))) {
       return WriteResult.unchanged();
     }
     byte[] json =
@@ -44,9 +43,9 @@ record RollbackSecretWriter(KubernetesClient client, Ensemble ensemble) {
             .withMetadata(
                 ObjectMetadata.builder(ensemble, name)
                     .withLabels(Map.of()) // keeps it out of the informer's cache
-                    .addToAnnotations(STATEFUL_SET_UID, statefulSetUid)
+                    .addToAnnotations(Labels.STATEFULSET_UID, statefulSetUid)
                     .build())
-            .addToData(ResourceKeys.ROLLBACK_OBJECTS, Base64.getEncoder().encodeToString(json))
+            .addToData(RecordKeys.OBJECTS_JSON, Base64.getEncoder().encodeToString(json))
             .build();
     client.resource(secret).fieldManager(Labels.MANAGER).forceConflicts().serverSideApply();
     return WriteResult.changed();

@@ -5,7 +5,7 @@ import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.MemberRecords;
 import dev.quorate.model.PodSecurityDefaults;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -30,7 +30,7 @@ final class MembershipReader {
         configMap.get().getData() == null ? Map.of() : configMap.get().getData();
     List<ServerLine> servers = new ArrayList<>();
     for (String line :
-        data.getOrDefault(ResourceKeys.SERVERS, "").lines().filter(l -> !l.isBlank()).toList()) {
+        data.getOrDefault(RecordKeys.SERVERS, "").lines().filter(l -> !l.isBlank()).toList()) {
       var server = ServerLine.parse(line);
       if (server.isEmpty()) {
         return Probed.unknown("invalid server entry: " + line);
@@ -41,13 +41,13 @@ final class MembershipReader {
         Optional.of(
             new RecordedMembership(
                 servers,
-                Boolean.parseBoolean(data.getOrDefault(ResourceKeys.FORMED, "")),
-                Optional.ofNullable(data.get(ResourceKeys.HISTORY)),
-                AdminServerAddress.LOOPBACK.equals(data.get(ResourceKeys.ADMIN_ADDRESS)),
-                ZooKeeperVersion.parse(data.getOrDefault(ResourceKeys.VERSION, ""))
+                Boolean.parseBoolean(data.getOrDefault(RecordKeys.FORMED, "")),
+                Optional.ofNullable(data.get(RecordKeys.HISTORY)),
+                AdminServerAddress.LOOPBACK.equals(data.get(RecordKeys.ADMIN_ADDRESS)),
+                ZooKeeperVersion.parse(data.getOrDefault(RecordKeys.VERSION, ""))
                     .orElse(RecordedMembership.FALLBACK_VERSION),
-                ZooKeeperVersion.parse(data.getOrDefault(ResourceKeys.LAST_RUNNING_VERSION, "")),
-                PodSecurityDefaults.ASSIGNED.equals(data.get(PodSecurityDefaults.MEMBERSHIP_KEY)),
+                ZooKeeperVersion.parse(data.getOrDefault(RecordKeys.RAN, "")),
+                PodSecurityDefaults.ASSIGNED.equals(data.get(RecordKeys.POD_USERS)),
                 MemberRecords.parse(data))));
   }
 }

@@ -70,7 +70,7 @@ final class PodReader {
             Instant.parse(meta.getCreationTimestamp()),
             meta.getDeletionTimestamp() != null),
         new PodFacts.StartDelay(
-            annotation(pod, Labels.START_WAIT_TIME),
+            annotation(pod, Labels.START_AWAITED),
             InjectedInitContainer.findUnfinished(pod, statefulSet),
             problem(pod)),
         phase(pod),

@@ -13,7 +13,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.RevisionInputs;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -35,7 +35,6 @@ import java.util.stream.Collectors;
  * @param stored the live ConfigMap with the name of the record
  */
 record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
-  private static final String KEY = ResourceKeys.ACCEPTED_SPEC;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The parts of a resource that decide neither who can connect nor which members exist. */
@@ -65,9 +64,9 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
     var configMap =
         new ConfigMapBuilder()
             .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().acceptedSpecConfigMap()))
-            .addToData(KEY, JSON.valueToTree(cluster.getSpec()).toString())
+            .addToData(RecordKeys.SPEC_JSON, JSON.valueToTree(cluster.getSpec()).toString())
             .addToData(
-                ResourceKeys.REVISIONS,
+                RecordKeys.REVISIONS_JSON,
                 JSON.valueToTree(plan.revisions().get().inputs()).toString())
             .build();
     return plan.withFirstActions(List.of(new Action.Apply(configMap)));
@@ -75,7 +74,7 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
 
   /** Returns the recorded inputs by revision. A damaged entry counts as missing. */
   Map<String, RevisionInputs> revisionInputs() {
-    return read(ResourceKeys.REVISIONS).stream()
+    return read(RecordKeys.REVISIONS_JSON).stream()
         .flatMap(ObjectNode::propertyStream)
         .filter(entry ->
             entry.getValue().isObject()
@@ -88,7 +87,7 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
 
   static boolean isRecordedBy(Action action) {
     return action instanceof Action.Apply(ConfigMap configMap)
-        && configMap.getData().containsKey(KEY);
+        && configMap.getData().containsKey(RecordKeys.SPEC_JSON);
   }
 
   private boolean isOwn(ConfigMap configMap) {
@@ -112,7 +111,7 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
     if (cluster.getSpec() == null) {
       return Optional.empty();
     }
-    var recorded = read(KEY);
+    var recorded = read(RecordKeys.SPEC_JSON);
     ObjectNode spec = recorded.orElseGet(() -> JSON.valueToTree(cluster.getSpec()));
     spec.remove("unreadable");
     spec.put(

@@ -7,7 +7,7 @@ import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.MergePatch;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.TaskJson;
@@ -31,8 +31,6 @@ record RequestStore(
     ZookeeperCluster cluster,
     ResourceNames names,
     Observation observation) {
-  private static final String KEY = RequestHistory.CONFIG_MAP_KEY;
-
   Optional<RequestHistory> readCached() {
     return observation.objects().get("ConfigMap", names.requestsConfigMap()).flatMap(this::parse);
   }
@@ -55,13 +53,13 @@ record RequestStore(
         && !observation
             .state()
             .history()
-            .equals(Optional.ofNullable(live.getData().get(ResourceKeys.HISTORY)));
+            .equals(Optional.ofNullable(live.getData().get(RecordKeys.HISTORY)));
   }
 
   /** A damaged history counts as missing. Old annotations then expire by their write time. */
   private Optional<RequestHistory> parse(HasMetadata configMap) {
     try {
-      return Optional.ofNullable(((ConfigMap) configMap).getData().get(KEY))
+      return Optional.ofNullable(((ConfigMap) configMap).getData().get(RecordKeys.REQUESTS_JSON))
           .map(json -> TaskJson.read(json, RequestHistory.class));
     } catch (IllegalStateException _) {
       return Optional.empty();
@@ -74,7 +72,7 @@ record RequestStore(
         .apply(
             new ConfigMapBuilder()
                 .withMetadata(metadata.withLabels(Labels.commonLabels(names.cluster())).build())
-                .addToData(KEY, TaskJson.write(history))
+                .addToData(RecordKeys.REQUESTS_JSON, TaskJson.write(history))
                 .build());
   }
 

@@ -26,9 +26,6 @@ import java.util.function.UnaryOperator;
  * @param clusterUid the UID of the ZookeeperCluster that the history was written for
  */
 public record RequestHistory(String clusterUid, List<Request> requests) {
-  /** The key of the history in its ConfigMap. */
-  public static final String CONFIG_MAP_KEY = "requests.json";
-
   private static final int MAX_REQUESTS = 100;
 
   private static final Set<Reason> CONFIGURED_WAITS =

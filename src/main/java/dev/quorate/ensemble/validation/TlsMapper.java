@@ -48,7 +48,7 @@ public final class TlsMapper {
         Optional.ofNullable(spec.certificate())
             .flatMap(certificate -> certificateSource(certificate, resourceNames)),
         "true".equals(annotations.get(Labels.REFUSE_PLAINTEXT)),
-        Timestamps.parse(annotations.get(Labels.RENEW_CAS)),
+        Timestamps.parse(annotations.get(Labels.RENEW_AUTHORITIES)),
         SpecValues.orDefault(spec.metrics(), TlsMetrics.PLAINTEXT));
   }
 

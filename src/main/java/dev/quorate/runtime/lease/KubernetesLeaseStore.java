@@ -1,5 +1,6 @@
 package dev.quorate.runtime.lease;
 
+import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseList;
@@ -92,7 +93,7 @@ public final class KubernetesLeaseStore implements LeaseStore {
         .withNewMetadata()
         .withNamespace(namespace)
         .withName(name)
-        .withLabels(Map.of("app.kubernetes.io/name", "quorate"))
+        .withLabels(Map.of(Labels.NAME, "quorate"))
         .endMetadata()
         .withSpec(toSpec(lease))
         .build();

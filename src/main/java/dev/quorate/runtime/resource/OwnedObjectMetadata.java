@@ -20,13 +20,6 @@ import java.util.stream.Stream;
 public final class OwnedObjectMetadata {
   private static final String NAME_SUFFIX = "-zookeeper";
 
-  /**
-   * Records the uid of the owner. It distinguishes an object left by an earlier resource, which
-   * needs a new owner reference, from an object whose owner reference a user removed in order to
-   * keep the object after the owner is deleted.
-   */
-  private static final String MADE_FOR_ANNOTATION = Labels.GROUP + "/made-for";
-
   private OwnedObjectMetadata() {}
 
   public static String name(HasMetadata owner) {
@@ -43,7 +36,7 @@ public final class OwnedObjectMetadata {
     return metadata(owner, name(owner))
         .withLabels(Map.of(label, owner.getMetadata().getName(), Labels.NAME, "zookeeper"))
         .withAnnotations(annotations)
-        .addToAnnotations(MADE_FOR_ANNOTATION, owner.getMetadata().getUid())
+        .addToAnnotations(Labels.MADE_FOR, owner.getMetadata().getUid())
         .build();
   }
 

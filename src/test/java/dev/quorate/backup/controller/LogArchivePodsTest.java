@@ -311,14 +311,14 @@ class LogArchivePodsTest {
     var backup = RestoreTrials.DESIRED.requests().newHistory().orElseThrow().backup().orElseThrow();
     assertThat(List.of(createFirstPod(), RestoreTrialPod.of(RestoreTrials.DESIRED, backup)))
         .allSatisfy(pod -> {
-          assertThat(pod.getMetadata().getLabels()).containsEntry(Labels.BACKUP_PVC, "backups");
+          assertThat(pod.getMetadata().getLabels()).containsEntry(Labels.BACKUP_CLAIM, "backups");
           assertThat(
                   pod.getSpec()
                       .getAffinity()
                       .getPodAffinity()
                       .getPreferredDuringSchedulingIgnoredDuringExecution())
               .extracting(term -> term.getPodAffinityTerm().getLabelSelector().getMatchLabels())
-              .containsExactly(Map.of(Labels.BACKUP_PVC, "backups"));
+              .containsExactly(Map.of(Labels.BACKUP_CLAIM, "backups"));
         });
   }
 
@@ -351,7 +351,7 @@ class LogArchivePodsTest {
   void podsThatShareAReadWriteOncePvcRequireTheSameNode() {
     createPvc("ReadWriteOnce");
     var log = createFirstPod();
-    assertThat(requiredAffinityLabels(log)).containsExactly(Map.of(Labels.BACKUP_PVC, "backups"));
+    assertThat(requiredAffinityLabels(log)).containsExactly(Map.of(Labels.BACKUP_CLAIM, "backups"));
 
     var placement = new BackupPvcPlacement(client);
     var withoutAffinity =

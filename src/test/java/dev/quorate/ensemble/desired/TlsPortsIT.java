@@ -6,7 +6,7 @@ import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
@@ -114,7 +114,7 @@ class TlsPortsIT {
         cas.issueForMembers(new TreeSet<>(List.of(member.fullName())), now).entrySet()) {
       Files.writeString(mount.resolve(file.getKey()), file.getValue());
     }
-    Files.writeString(pods.membership().resolve(ResourceKeys.COUNT_PLAINTEXT), "true");
+    Files.writeString(pods.membership().resolve(RecordKeys.COUNT_PLAINTEXT), "true");
     member.withEnv("QUORATE_TLS_DIR", mount.toString()).start();
     Eventually.passes(
         () -> assertThat(member.probe("ready")).isTrue(), () -> member.process().output());

@@ -281,7 +281,7 @@ class KubernetesWriterTest extends ApiServerTestBase {
 
     var after = client.resource(pod).get();
     assertThat(after.getMetadata().getAnnotations())
-        .containsExactly(Map.entry(Labels.START_WAIT_TIME, "3s"));
+        .containsExactly(Map.entry(Labels.START_AWAITED, "3s"));
     assertThat(after.getSpec()).isEqualTo(pod.getSpec());
   }
 

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Map;
@@ -23,23 +23,22 @@ class MembershipReaderTest {
   /** The first release of the operator recorded no version, and its default was 3.9.5. */
   @Test
   void missingVersionFallsBackTo395() {
-    assertThat(read(Map.of(ResourceKeys.SERVERS, SERVER)).version())
+    assertThat(read(Map.of(RecordKeys.SERVERS, SERVER)).version())
         .isEqualTo(new ZooKeeperVersion(3, 9, 5));
-    assertThat(read(Map.of(ResourceKeys.SERVERS, SERVER, ResourceKeys.VERSION, "3.10.0")).version())
+    assertThat(read(Map.of(RecordKeys.SERVERS, SERVER, RecordKeys.VERSION, "3.10.0")).version())
         .isEqualTo(new ZooKeeperVersion(3, 10, 0));
   }
 
   @Test
   void lastRunningVersionIsKnownOnlyIfRecorded() {
-    assertThat(read(Map.of(ResourceKeys.SERVERS, SERVER)).lastRunningVersion()).isEmpty();
+    assertThat(read(Map.of(RecordKeys.SERVERS, SERVER)).lastRunningVersion()).isEmpty();
     assertThat(
-            read(Map.of(ResourceKeys.SERVERS, SERVER, ResourceKeys.LAST_RUNNING_VERSION, "3.9.6"))
-                .lastRunningVersion())
+            read(Map.of(RecordKeys.SERVERS, SERVER, RecordKeys.RAN, "3.9.6")).lastRunningVersion())
         .contains(new ZooKeeperVersion(3, 9, 6));
   }
 
   @Test
   void serverLineWithASecureClientPortIsParsed() {
-    assertThat(read(Map.of(ResourceKeys.SERVERS, SERVER + ";zk-0:2281")).servers()).hasSize(1);
+    assertThat(read(Map.of(RecordKeys.SERVERS, SERVER + ";zk-0:2281")).servers()).hasSize(1);
   }
 }

@@ -133,7 +133,7 @@ class BootstrapCorrectionTest {
     var template = MemberVolumes.pvcTemplates(CORRECTED, Role.VOTER).getFirst();
 
     assertThat(template.getMetadata().getAnnotations())
-        .containsEntry(Labels.PVC_SETTINGS, "annotation:" + Labels.CREATED_FOR);
+        .containsEntry(Labels.SETTINGS, "annotation:" + Labels.CREATED_FOR);
     assertThat(PvcSettings.of(template)).isEqualTo(PvcSettings.NONE);
   }
 

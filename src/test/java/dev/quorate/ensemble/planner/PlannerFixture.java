@@ -7,7 +7,7 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.ObservedStates;
@@ -140,7 +140,7 @@ public final class PlannerFixture {
           "%d pods for %s"
               .formatted(
                   b.statefulSet().getSpec().getReplicas(),
-                  b.membership().getData().get(ResourceKeys.SERVERS));
+                  b.membership().getData().get(RecordKeys.SERVERS));
       case Action.OrphanPods o -> "replace %s".formatted(o.statefulSet());
       default -> action.toString();
     };

@@ -108,7 +108,7 @@ class AcceptedSpecTest {
   @Test
   void rejectedAnnotationIsLeftOut() {
     var current = cluster("");
-    current.getMetadata().setAnnotations(Map.of(Labels.RENEW_CAS, "soon"));
+    current.getMetadata().setAnnotations(Map.of(Labels.RENEW_AUTHORITIES, "soon"));
     assertThat(inEffect(current, recordOf(""))).contains(ensemble(""));
   }
 

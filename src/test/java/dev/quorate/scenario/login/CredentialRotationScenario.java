@@ -206,7 +206,7 @@ public final class CredentialRotationScenario {
       // previous step counts as already done.
       var start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
       Eventually.holds("the next second", () -> Instant.now().isAfter(start));
-      requestByAnnotation(ZookeeperCluster.class, "zk", Labels.RENEW_CAS);
+      requestByAnnotation(ZookeeperCluster.class, "zk", Labels.RENEW_AUTHORITIES);
       Eventually.passes(
           () ->
               assertThat(encryptedMessage().replaceAll(" (at|as soon as) .*", ""))

@@ -86,7 +86,8 @@ final class AnnotationAdmissionPolicy {
       List.of(
           new AnnotationRule(Labels.PLAN, "VALUE in ['true', 'false']"),
           new AnnotationRule(Labels.RESTART_AT, "VALUE.matches('^[!-~]{1,64}$')"),
-          new AnnotationRule(Labels.RENEW_CAS, "VALUE.matches(r'%s')".formatted(TIMESTAMP_PATTERN)),
+          new AnnotationRule(
+              Labels.RENEW_AUTHORITIES, "VALUE.matches(r'%s')".formatted(TIMESTAMP_PATTERN)),
           new AnnotationRule(
               Labels.RECOVER_FROM,
               "VALUE.matches('^[ -~]{0,100}$') && [%s].exists(n, %s == object.metadata.name + n)"

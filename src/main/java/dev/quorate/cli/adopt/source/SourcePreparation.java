@@ -34,9 +34,6 @@ public final class SourcePreparation {
       "make the start script in the container's command or in its ConfigMap add reconfigEnabled=true to zoo.cfg, in a directory that"
           + " the server may write to";
 
-  /** The annotation that holds the original update strategy until the restart is over. */
-  public static final String SAVED_STRATEGY = Labels.GROUP + "/update-strategy";
-
   private static final String EXTRA_VARIABLE = "ZOO_CFG_EXTRA";
   private static final String RECONFIG = "reconfigEnabled=true";
 
@@ -87,7 +84,7 @@ public final class SourcePreparation {
 
   /** Returns whether a command has changed the template, and has not restarted all pods yet. */
   public static boolean isInProgress(StatefulSet statefulSet) {
-    return statefulSet.getMetadata().getAnnotations().containsKey(SAVED_STRATEGY);
+    return statefulSet.getMetadata().getAnnotations().containsKey(Labels.UPDATE_STRATEGY);
   }
 
   /** Returns whether these settings allow dynamic reconfiguration and the required commands. */

@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 
 /** The Secrets with copies of a source's credentials, and the ZookeeperUsers for its logins. */
 record CopiedCredentials(Steps steps, ResourceNames names) {
-  /** Marks the Secrets that {@code adopt start} has created, with the name of the cluster. */
-  private static final String COPIED_FOR = Labels.GROUP + "/copied-for";
-
   /** Creates the Secrets, or updates those of an earlier run. */
   void createSecrets(CredentialsCarryOver credentials) {
     for (String name : credentials.secrets().keySet()) {
@@ -36,7 +33,7 @@ record CopiedCredentials(Steps steps, ResourceNames names) {
             .withNewMetadata()
             .withNamespace(names.namespace())
             .withName(name)
-            .addToLabels(COPIED_FOR, names.cluster())
+            .addToLabels(Labels.COPIED_FOR, names.cluster())
             .endMetadata()
             .withData(data)
             .build();
@@ -80,7 +77,9 @@ record CopiedCredentials(Steps steps, ResourceNames names) {
   /** Call this only when no member is left, because members would reject the deleted logins. */
   void delete() {
     var secrets =
-        steps.list(Secret.class, names.namespace(), Map.of(COPIED_FOR, names.cluster())).toList();
+        steps
+            .list(Secret.class, names.namespace(), Map.of(Labels.COPIED_FOR, names.cluster()))
+            .toList();
     for (var secret : secrets) {
       users()
           .filter(
@@ -95,7 +94,7 @@ record CopiedCredentials(Steps steps, ResourceNames names) {
   }
 
   private boolean isCopy(Secret secret) {
-    return names.cluster().equals(secret.getMetadata().getLabels().get(COPIED_FOR));
+    return names.cluster().equals(secret.getMetadata().getLabels().get(Labels.COPIED_FOR));
   }
 
   private Stream<ZookeeperUser> users() {

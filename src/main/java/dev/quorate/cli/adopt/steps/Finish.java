@@ -6,6 +6,7 @@ import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ShellLine;
@@ -201,7 +202,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
   }
 
   private boolean hasDetachedService(Takeover.Source place) {
-    var detached = Map.of(OldRelease.MIGRATED_TO, names().cluster());
+    var detached = Map.of(Labels.MIGRATED_TO, names().cluster());
     return steps.list(Service.class, place.namespace(), detached).findAny().isPresent();
   }
 
@@ -264,12 +265,12 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
   }
 
   private static boolean isPlaceholder(StatefulSet statefulSet) {
-    return statefulSet.getSpec().getSelector().getMatchLabels().containsKey(OldRelease.MIGRATED_TO);
+    return statefulSet.getSpec().getSelector().getMatchLabels().containsKey(Labels.MIGRATED_TO);
   }
 
   /** The selector of a StatefulSet cannot be changed, so Kubernetes rejects the old manifest. */
   private StatefulSet placeholder(Takeover.Source place) {
-    var labels = Map.of(OldRelease.MIGRATED_TO, names().cluster());
+    var labels = Map.of(Labels.MIGRATED_TO, names().cluster());
     return new StatefulSetBuilder()
         .withNewMetadata()
         .withNamespace(place.namespace())

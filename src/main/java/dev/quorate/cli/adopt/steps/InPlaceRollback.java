@@ -111,7 +111,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
 
   private void requireNotFinishedOrRedirected() {
     var services = steps.client().services().inNamespace(names.namespace());
-    if (!services.withLabel(OldRelease.MIGRATED_TO, names.cluster()).list().getItems().isEmpty()) {
+    if (!services.withLabel(Labels.MIGRATED_TO, names.cluster()).list().getItems().isEmpty()) {
       throw new CommandException(
           "The migration of %s is finished, so it cannot be rolled back."
               .formatted(names.cluster()));
@@ -241,8 +241,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
               PravegaResource.of(steps.client(), cluster)
                   .patch(PatchContext.of(PatchType.JSON_MERGE), ignore.toJson()));
     }
-    var pause =
-        MergePatch.of("spec.paused", true).withAnnotation(Labels.GROUP + "/allow-deletion", "true");
+    var pause = MergePatch.of("spec.paused", true).withAnnotation(Labels.ALLOW_DELETION, "true");
     steps.change("Pause the operator for this ensemble", () -> takeover().patch(pause));
     steps.await(() -> hasStopped() ? DONE : waiting("the operator has not confirmed the pause"));
     steps.change(

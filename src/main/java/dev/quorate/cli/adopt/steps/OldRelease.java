@@ -23,9 +23,6 @@ import java.util.Optional;
  */
 record OldRelease(
     Steps steps, SourceOwner owner, Optional<FluxRelease> flux, List<HelmRelease> revisions) {
-  /** The admission policy zookeeper-protect-migrated guards the objects with this label. */
-  static final String MIGRATED_TO = Labels.GROUP + "/migrated-to";
-
   static final Map<String, String> KEEP_ANNOTATIONS =
       Map.of(
           "helm.sh/resource-policy", "keep",
@@ -93,7 +90,7 @@ record OldRelease(
     }
     kept.stream()
         .filter(object -> !(object instanceof StatefulSet set) || Takeover.isManaged(set))
-        .filter(object -> !object.getMetadata().getLabels().containsKey(MIGRATED_TO))
+        .filter(object -> !object.getMetadata().getLabels().containsKey(Labels.MIGRATED_TO))
         .forEach(object ->
             steps.change(
                 "Detach %s %s from its old owner"
@@ -111,7 +108,7 @@ record OldRelease(
   private static void markAsKept(HasMetadata object, String ensemble) {
     var metadata = object.getMetadata();
     metadata.getLabels().remove(Labels.MANAGED_BY, "Helm");
-    metadata.getLabels().put(MIGRATED_TO, ensemble);
+    metadata.getLabels().put(Labels.MIGRATED_TO, ensemble);
     metadata.getAnnotations().keySet().removeIf(key -> key.startsWith("meta.helm.sh/"));
     metadata.getAnnotations().putAll(KEEP_ANNOTATIONS);
   }

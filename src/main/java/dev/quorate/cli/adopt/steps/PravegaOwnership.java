@@ -32,8 +32,6 @@ import java.util.stream.Stream;
  * kept in an annotation of the StatefulSet. For other sources, nothing happens.
  */
 record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
-  private static final String SAVED_RESOURCE = Labels.GROUP + "/previous-owner";
-
   /** Deletes the Pravega resource, and keeps everything that it owns. */
   void release() {
     var resource = PravegaResource.of(steps.client(), statefulSet);
@@ -52,7 +50,9 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
             steps.edit(
                 statefulSet,
                 live ->
-                    live.getMetadata().getAnnotations().putIfAbsent(SAVED_RESOURCE, toJson(owner)));
+                    live.getMetadata()
+                        .getAnnotations()
+                        .putIfAbsent(Labels.PREVIOUS_OWNER, toJson(owner)));
           }
           // That operator deletes PVCs by a label, and its cache may miss that we remove the label.
           // It cannot miss this change, because it sees the deletion in the same resource.
@@ -106,7 +106,8 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
 
   /** Returns the Pravega resource as it was when it was released. */
   Optional<GenericKubernetesResource> savedResource() {
-    return Optional.ofNullable(statefulSet.getMetadata().getAnnotations().get(SAVED_RESOURCE))
+    return Optional.ofNullable(
+            statefulSet.getMetadata().getAnnotations().get(Labels.PREVIOUS_OWNER))
         .map(json -> steps.json().unmarshal(json, GenericKubernetesResource.class));
   }
 
@@ -152,7 +153,7 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
               statefulSet,
               live -> {
                 live.getMetadata().setOwnerReferences(List.of(reference));
-                live.getMetadata().getAnnotations().remove(SAVED_RESOURCE);
+                live.getMetadata().getAnnotations().remove(Labels.PREVIOUS_OWNER);
               });
         });
   }

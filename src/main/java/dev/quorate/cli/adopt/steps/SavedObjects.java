@@ -3,7 +3,7 @@ package dev.quorate.cli.adopt.steps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.cli.cluster.CommandException;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -35,7 +35,7 @@ record SavedObjects(StatefulSet statefulSet, List<HasMetadata> all) {
   /** Reads what the operator has saved. */
   static Optional<SavedObjects> read(Steps steps, ResourceNames names) {
     return Optional.ofNullable(secret(steps, names).get())
-        .map(secret -> secret.getData().get(ResourceKeys.ROLLBACK_OBJECTS))
+        .map(secret -> secret.getData().get(RecordKeys.OBJECTS_JSON))
         .map(data ->
             parse(
                 steps,

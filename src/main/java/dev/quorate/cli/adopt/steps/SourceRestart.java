@@ -4,9 +4,9 @@ import static dev.quorate.cli.adopt.steps.Progress.Done.DONE;
 import static dev.quorate.cli.adopt.steps.Progress.waiting;
 
 import dev.quorate.cli.adopt.source.SourceObjects;
-import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.Labels;
 import dev.quorate.model.ServerMode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -65,7 +65,7 @@ final class SourceRestart {
     statefulSet
         .getMetadata()
         .getAnnotations()
-        .putIfAbsent(SourcePreparation.SAVED_STRATEGY, json.asJson(strategy));
+        .putIfAbsent(Labels.UPDATE_STRATEGY, json.asJson(strategy));
     statefulSet.getSpec().setUpdateStrategy(new StatefulSetUpdateStrategy(null, "OnDelete"));
     statefulSet.getSpec().setTemplate(template);
   }
@@ -94,7 +94,7 @@ final class SourceRestart {
   }
 
   private void restoreStrategy(StatefulSet live) {
-    String saved = live.getMetadata().getAnnotations().remove(SourcePreparation.SAVED_STRATEGY);
+    String saved = live.getMetadata().getAnnotations().remove(Labels.UPDATE_STRATEGY);
     if (saved != null) {
       var json = steps.json();
       live.getSpec().setUpdateStrategy(json.unmarshal(saved, StatefulSetUpdateStrategy.class));

@@ -141,7 +141,7 @@ public final class BackupPod {
                 task(ensemble, topology, parameters),
                 pod.getSpec(),
                 parameters.storage().identity()))
-        .addToLabels(Labels.LOG_ARCHIVE_OF, parameters.name())
+        .addToLabels(Labels.LOG_OF, parameters.name())
         .addToAnnotations(SAFE_TO_EVICT, "true")
         .endMetadata()
         .build();
@@ -151,9 +151,7 @@ public final class BackupPod {
    * Makes a log archiver prefer a different node and zone than the other archivers of its schedule.
    */
   public static Pod withAntiAffinity(Pod archiver) {
-    var others =
-        Map.of(
-            Labels.LOG_ARCHIVE_OF, archiver.getMetadata().getLabels().get(Labels.LOG_ARCHIVE_OF));
+    var others = Map.of(Labels.LOG_OF, archiver.getMetadata().getLabels().get(Labels.LOG_OF));
     return new PodBuilder(archiver)
         .editSpec()
         .withNewAffinity()

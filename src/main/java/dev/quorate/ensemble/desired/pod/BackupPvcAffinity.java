@@ -40,7 +40,8 @@ public final class BackupPvcAffinity {
   /** Returns the label that identifies the pods that use the PVC. */
   public static Map<String, String> label(String pvcName) {
     return Map.of(
-        Labels.BACKUP_PVC, pvcName.length() > MAX_LABEL_LENGTH ? Fingerprint.of(pvcName) : pvcName);
+        Labels.BACKUP_CLAIM,
+        pvcName.length() > MAX_LABEL_LENGTH ? Fingerprint.of(pvcName) : pvcName);
   }
 
   /**

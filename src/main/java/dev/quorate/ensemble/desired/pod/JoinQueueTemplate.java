@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.model.JoinQueue;
+import dev.quorate.model.RecordKeys;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 
@@ -17,7 +18,7 @@ public final class JoinQueueTemplate {
       echo "quorate: $POD_NAME waits for its turn to join the ensemble"
       while grep -qsx "[0-9]*=$POD_NAME" "$QUORATE_MEMBERSHIP_DIR/%s"; do sleep 0.2; done
       """
-          .formatted(JoinQueue.WAITING_KEY);
+          .formatted(RecordKeys.JOIN_WAITING);
 
   private JoinQueueTemplate() {}
 

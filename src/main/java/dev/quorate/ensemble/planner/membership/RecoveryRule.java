@@ -17,7 +17,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
@@ -240,9 +240,8 @@ public final class RecoveryRule implements PlanningRule {
     var serverLine =
         input.names().serverLine(request.member(), Role.VOTER, input.topology().servers());
     return new ConfigMapBuilder(input.desired().membership())
-        .addToData(
-            ResourceKeys.SERVERS, new QuorumConfig(0, List.of(serverLine)).renderForJoiners())
-        .addToData(ResourceKeys.HISTORY, request.marker())
+        .addToData(RecordKeys.SERVERS, new QuorumConfig(0, List.of(serverLine)).renderForJoiners())
+        .addToData(RecordKeys.HISTORY, request.marker())
         .build();
   }
 

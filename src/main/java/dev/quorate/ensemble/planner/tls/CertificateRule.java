@@ -197,7 +197,7 @@ public final class CertificateRule implements PlanningRule {
                     "kubectl annotate --overwrite zkc %s -n %s %s=%s %s",
                     names.cluster(),
                     names.namespace(),
-                    Labels.RENEW_CAS,
+                    Labels.RENEW_AUTHORITIES,
                     earliestSwitchTime,
                     Labels.FLUX_FIELD_MANAGER_OPTION)));
   }

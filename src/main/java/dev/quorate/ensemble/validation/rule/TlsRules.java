@@ -142,10 +142,12 @@ public final class TlsRules {
   }
 
   public static void checkCaRenewalAnnotation(ValidationInput input, ValidationReport report) {
-    var text = SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.RENEW_CAS);
+    var text =
+        SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations())
+            .get(Labels.RENEW_AUTHORITIES);
     if (text != null && Timestamps.parse(text).isEmpty()) {
       report.reject(
-          "metadata.annotations." + Labels.RENEW_CAS,
+          "metadata.annotations." + Labels.RENEW_AUTHORITIES,
           MessageValues.quote(text) + " is not a timestamp with a time zone",
           "use a value such as 2026-01-31T12:00:00Z");
     }

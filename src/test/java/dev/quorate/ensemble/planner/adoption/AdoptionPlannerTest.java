@@ -11,7 +11,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
@@ -227,8 +227,8 @@ class AdoptionPlannerTest {
   }
 
   private static boolean isFormed(ConfigMap map) {
-    return "true".equals(map.getData().get(ResourceKeys.FORMED))
-        && map.getData().get(ResourceKeys.SERVERS).contains("server.1=zk-0.zk-headless.ns.svc");
+    return "true".equals(map.getData().get(RecordKeys.FORMED))
+        && map.getData().get(RecordKeys.SERVERS).contains("server.1=zk-0.zk-headless.ns.svc");
   }
 
   private static int indexOf(Plan plan, java.util.function.Predicate<Action> condition) {

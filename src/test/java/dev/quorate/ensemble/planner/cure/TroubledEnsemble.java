@@ -20,7 +20,7 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.local.api.patch.JsonMergePatch;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -146,7 +146,7 @@ final class TroubledEnsemble {
   /** A full member reads the limits from this ConfigMap, as {@code ConnectionLimitIT} shows. */
   private boolean publishesHigherLimits() {
     return applied(ConfigMap.class)
-        .flatMap(map -> Stream.ofNullable(map.getData().get(ResourceKeys.CONNECTION_LIMITS)))
+        .flatMap(map -> Stream.ofNullable(map.getData().get(RecordKeys.CONNECTION_LIMITS)))
         .flatMap(String::lines)
         .map(line -> line.split("=", 2))
         .anyMatch(limit -> isHigher(limit[0], Integer.parseInt(limit[1])));

@@ -20,6 +20,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberRecords;
 import dev.quorate.model.Migration;
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
@@ -324,7 +325,7 @@ class MigrationTest {
             Action.AddPod.class,
             add ->
                 assertThat(add.membership().orElseThrow().getData())
-                    .containsEntry(JoinQueue.WAITING_KEY, "13=zk-2\n"));
+                    .containsEntry(RecordKeys.JOIN_WAITING, "13=zk-2\n"));
   }
 
   @Test
