@@ -44,7 +44,7 @@ nav:
           - Upgrade ZooKeeper: docs/how-to/upgrade-zookeeper.md
           - Rolling restart: docs/how-to/rolling-restart.md
           - Storage, resize a PVC: docs/how-to/storage.md
-          - Drain a node: docs/how-to/node-maintenance.md
+          - Drain a node, change the node pool: docs/how-to/node-maintenance.md
           - Pause, stop or delete: docs/how-to/delete.md
           - Monitoring and alerts: docs/how-to/monitoring.md
       - Connect and secure:
@@ -80,8 +80,9 @@ nav:
       - kubectl zk: docs/reference/cli.md
       - Operator settings: docs/reference/operator-settings.md
       - RBAC permissions: docs/reference/rbac.md
+      - Tenant isolation and revocations: docs/reference/tenants.md
       - Metrics: docs/reference/metrics.md
-      - Supported versions and CVEs: docs/reference/compatibility.md
+      - Maturity, versions and CVEs: docs/reference/compatibility.md
       - Performance: docs/reference/performance.md
       - Helm values:
           - quorate: helm/quorate/README.md
@@ -95,3 +96,4 @@ nav:
       - Design decisions: docs/decisions.md
       - Local cluster: src/local/README.md
       - Test node: dev/node/README.md
+      - Upgrade from a pre-release build: docs/install/pre-release-builds.md
