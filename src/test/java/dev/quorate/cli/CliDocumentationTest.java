@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -23,7 +23,6 @@ import picocli.CommandLine;
 @Tag("slow")
 class CliDocumentationTest {
   private static final Path HELP = Path.of("src/test/resources/help");
-  private static final Path README = Path.of("README.md");
   private static final Path REFERENCE = Path.of("docs/reference/cli.md");
 
   /** A generated block ends after each of these commands, so that a written note can follow. */
@@ -69,9 +68,9 @@ class CliDocumentationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"status-ready", "doctor-member-away"})
-  void readmeShowsTheCurrentScreenOutput(String name) throws Exception {
-    new GeneratedBlock(README, name).assertUpToDate(screen(name), CliDocumentationTest.class);
+  @CsvSource({"docs/how-to/README.md, status-ready", "README.md, doctor-member-away"})
+  void pageShowsTheCurrentScreenOutput(Path page, String name) throws Exception {
+    new GeneratedBlock(page, name).assertUpToDate(screen(name), CliDocumentationTest.class);
   }
 
   @ParameterizedTest
