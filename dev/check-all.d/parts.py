@@ -64,7 +64,7 @@ APPLICATIONS = node(
     OBJECT_STORE,
 )
 MIGRATION = node(OBJECT_STORE, "QUORATE_HELM=${QUORATE_HELM:-$(dev/install/helm-4)}", versions="3.8.5 3.9.5 3.9.6")
-WORKERS = node(OBJECT_STORE, "QUORATE_WORKERS=3")
+WORKERS = node(OBJECT_STORE, "QUORATE_WORKERS=3", versions="3.9.5 3.9.6")
 ALERTS = node("dev/install/prometheus", "QUORATE_WORKERS=3", versions="3.9.5 3.9.6")
 FLUX = node("dev/install/neighbour flux", versions="3.9.5 3.9.6")
 

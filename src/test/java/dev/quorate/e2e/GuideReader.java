@@ -1,0 +1,48 @@
+package dev.quorate.e2e;
+
+import dev.quorate.scenario.UserShell;
+import dev.quorate.testing.CodeBlock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs and applies the examples of the how-to guides in one namespace, as a reader would. */
+final class GuideReader {
+  static final Path GUIDES = Path.of("docs/how-to");
+
+  private final UserShell shell;
+
+  GuideReader(RealCluster cluster, String namespace, Path folder) throws IOException {
+    shell =
+        UserShell.create(folder, Files.copy(cluster.kubeconfig(), folder.resolve("kubeconfig")));
+    run("kubectl config set-context --current --namespace=" + namespace);
+  }
+
+  /** Returns the code blocks of a guide, such as {@code scale}, in their order. */
+  static List<CodeBlock> examples(String guide) {
+    return CodeBlock.readAll(GUIDES.resolve(guide + ".md"));
+  }
+
+  /** Returns the code block of a guide that contains this text. */
+  static String example(String guide, String text) {
+    return CodeBlock.containing(GUIDES.resolve(guide + ".md"), text);
+  }
+
+  /** Runs the commands or applies the YAML of the first example, and returns the output. */
+  String followFirstExample(String guide) throws IOException {
+    var example = examples(guide).getFirst();
+    if (example.language().equals("sh")) {
+      return run(example.text());
+    }
+    var file = Files.writeString(shell.programs().resolve(guide + ".yaml"), example.text());
+    return example.text().startsWith("# Part of a ZookeeperCluster")
+        ? run("kubectl patch zkc zk --type=merge --patch-file " + file)
+        : run("kubectl apply -f " + file);
+  }
+
+  /** Returns the output. Fails if one of the commands fails. */
+  String run(String commands) throws IOException {
+    return shell.runOrFail("set -e\n" + commands);
+  }
+}
