@@ -130,6 +130,9 @@ class DocumentationExamplesTest {
     if (patch.contains("migrateFrom")) {
       merge(cluster, YAML.readTree(MIGRATION_IN_PROGRESS));
     }
+    if (patch.contains("\"log\"")) {
+      merge(cluster, YAML.readTree("spec: {storage: {log: {size: 1Gi}}}"));
+    }
     // Runbooks leave a value open if a fixed one could be lower than the reader's current value.
     validateMerged(
         cluster,

@@ -7,9 +7,11 @@ import dev.quorate.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -121,16 +123,8 @@ class PermissionsTest {
             Permissions.PRAVEGA_API,
             Permissions.OPENSHIFT,
             Permissions.LEASE)
-        .flatMap(List::stream)
-        .forEach(p ->
-            table.add(
-                "| %s | `%s`%s | %s | %s |"
-                    .formatted(
-                        p.group().isEmpty() ? "core" : p.group(),
-                        p.resource(),
-                        p.names().isEmpty() ? "" : " named " + String.join(", ", p.names()),
-                        String.join(" ", p.verbs()),
-                        p.justification())));
+        .flatMap(PermissionsTest::rows)
+        .forEach(table::add);
     new GeneratedBlock(PAGE, "permissions").assertUpToDate(table.toString(), getClass());
   }
 
@@ -141,5 +135,36 @@ class PermissionsTest {
         .noneMatch(p -> p.verbs().contains("deletecollection"))
         .noneMatch(p -> p.resource().equals("pods/exec"))
         .noneMatch(p -> p.group().equals("rbac.authorization.k8s.io"));
+  }
+
+  /** Resources with the same API group, verbs and purpose share a row. */
+  private static Stream<String> rows(List<Permission> permissions) {
+    return permissions.stream()
+        .collect(
+            Collectors.groupingBy(
+                p -> List.of(p.group(), p.verbs(), p.justification()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .stream()
+        .map(PermissionsTest::row);
+  }
+
+  private static String row(List<Permission> alike) {
+    var first = alike.getFirst();
+    var resources =
+        alike.stream()
+            .map(p ->
+                "`"
+                    + p.resource()
+                    + "`"
+                    + (p.names().isEmpty() ? "" : " named " + String.join(", ", p.names())))
+            .collect(Collectors.joining(", "));
+    return "| %s | %s | %s | %s |"
+        .formatted(
+            first.group().isEmpty() ? "core" : first.group(),
+            resources,
+            String.join(" ", first.verbs()),
+            first.justification());
   }
 }
