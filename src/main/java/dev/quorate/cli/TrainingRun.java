@@ -31,18 +31,6 @@ public final class TrainingRun {
           "status zk -o json",
           "doctor zk");
 
-  private static final String KUBECONFIG =
-      """
-      current-context: training
-      contexts: [{name: training, context: {cluster: training, user: training}}]
-      clusters:
-        - name: training
-          cluster: {server: "%1$s", certificate-authority-data: %2$s}
-      users:
-        - name: training
-          user: {token: training, client-certificate-data: %2$s, client-key-data: %3$s}
-      """;
-
   private TrainingRun() {}
 
   /**
@@ -63,7 +51,7 @@ public final class TrainingRun {
             .build();
     var kubeconfig = Files.createTempFile(Path.of(""), "kubeconfig", "");
     try (var server = new TrainingApiServer(SSLUtils.sslContext(tls), Main.CLOCK)) {
-      Files.writeString(kubeconfig, KUBECONFIG.formatted(server.url(), certificate, key));
+      Files.writeString(kubeconfig, kubeconfig(server.url(), certificate, key));
       for (var command : COMMANDS) {
         if (Main.run(Map.of("KUBECONFIG", kubeconfig.toString()), command.split(" ", -1))
             != ExitCode.OK) {
@@ -74,6 +62,20 @@ public final class TrainingRun {
       Files.delete(kubeconfig);
     }
     loadHttpClient();
+  }
+
+  private static String kubeconfig(String server, String certificate, String key) {
+    return """
+    current-context: training
+    contexts: [{name: training, context: {cluster: training, user: training}}]
+    clusters:
+      - name: training
+        cluster: {server: "%1$s", certificate-authority-data: %2$s}
+    users:
+      - name: training
+        user: {token: training, client-certificate-data: %2$s, client-key-data: %3$s}
+    """
+        .formatted(server, certificate, key);
   }
 
   /** Encodes a certificate or a key as in a kubeconfig. */

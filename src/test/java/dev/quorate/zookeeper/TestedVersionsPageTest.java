@@ -16,16 +16,17 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the compatibility page lists the ZooKeeper versions that the tests run, and the tests
- * that run them.
+ * Checks that the compatibility page lists the ZooKeeper versions that the tests run, and that the
+ * development page names only tests that exist.
  */
 class TestedVersionsPageTest {
   private static final Path PAGE = Path.of("docs/reference/compatibility.md");
+  private static final Path DEVELOPMENT_PAGE = Path.of("docs/development/README.md");
   private static final Path SOURCES = Path.of("src/test/java");
   private static final Pattern SECTION =
       Pattern.compile("(?s)\n## Tested ZooKeeper versions\n(.*?)\n## ");
   private static final Pattern RELEASE = Pattern.compile("\\d+\\.\\d+\\.\\d+");
-  private static final Pattern TEST = Pattern.compile("`(\\w+)` \\|\n");
+  private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT|E2E))`");
 
   @Test
   void pageListsExactlyTheTestedVersions() throws IOException {
@@ -35,12 +36,13 @@ class TestedVersionsPageTest {
   }
 
   @Test
-  void pageListsOnlyTestsThatExist() throws IOException {
+  void developmentPageListsOnlyTestsThatExist() throws IOException {
     Set<String> sources;
     try (var files = Files.walk(SOURCES)) {
       sources = files.map(file -> file.getFileName().toString()).collect(Collectors.toSet());
     }
-    assertThat(findInVersionsSection(TEST))
+    assertThat(
+            TEST.matcher(Files.readString(DEVELOPMENT_PAGE)).results().map(test -> test.group(1)))
         .isNotEmpty()
         .allMatch(test -> sources.contains(test + ".java"));
   }
@@ -60,12 +62,7 @@ class TestedVersionsPageTest {
     return pattern
         .matcher(section.group(1))
         .results()
-        .map(TestedVersionsPageTest::lastGroup)
+        .map(MatchResult::group)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Returns the last group, or the whole match if the pattern has no group. */
-  private static String lastGroup(MatchResult result) {
-    return result.group(result.groupCount());
   }
 }
