@@ -43,7 +43,7 @@ isolated_java() {
   isolated "$java_home/bin/java" $options -Xmx192m -cp "$home/lib/*" "$@"
 }
 
-# Writes cli.aot and completion.sh to the current folder. They get these names only when the cache is complete and has worked once.
+# Fills the current folder. The file cli.aot appears last, when the cache is complete and has worked once.
 create_cache() {
   # The user's command goes first, unless it runs for long.
   seconds=0
@@ -56,7 +56,7 @@ create_cache() {
     isolated_java -XX:AOTMode=record -XX:AOTConfiguration=$$.conf dev.quorate.cli.TrainingRun $$.p12 &&
     isolated_java -XX:AOTMode=create -XX:AOTConfiguration=$$.conf -XX:AOTCache=$$.aot -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching &&
     isolated_java -XX:AOTMode=on -XX:AOTCache=$$.aot dev.quorate.cli.Main generate-completion >$$.sh &&
-    [ "$(cache_key)" = "$key" ] && sync $$.aot $$.sh && mv -f $$.sh completion.sh && mv -f $$.aot cli.aot
+    [ "$(cache_key)" = "$key" ] && sync ./* && mv -f $$.sh completion.sh && mv -f $$.aot cli.aot
   rm -f $$.p12 $$.conf $$.aot $$.sh
 }
 
@@ -91,7 +91,7 @@ find_cache() {
     *[:%]*) return ;;
   esac
   if [ -e "$key/cli.aot" ]; then
-    is_private "$key" "$key/cli.aot" "$key/completion.sh" && printf '%s\n' "$PWD/$key"
+    is_private "$key" "$key"/* && printf '%s\n' "$PWD/$key"
   else
     start_creation
   fi

@@ -1,11 +1,16 @@
 package dev.quorate.cli;
 
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.TunnelRoutes;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.text.ColorMode;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +67,21 @@ public final class TrainingRun {
       Files.delete(kubeconfig);
     }
     loadHttpClient();
+    for (var program : List.of("quorate", "kubectl zk")) {
+      saveHelp(program, ColorMode.PLAIN);
+      saveHelp(program, ColorMode.COLOURED);
+    }
+  }
+
+  /** The launcher prints these files without starting a JVM. */
+  private static void saveHelp(String program, ColorMode mode) throws IOException {
+    var text = new StringWriter();
+    var out = new PrintWriter(text);
+    boolean hasColors = mode == ColorMode.COLOURED;
+    var context =
+        new CommandContext(out, out, Main.CLOCK, Map.of(), hasColors, new TunnelRoutes(), _ -> {});
+    QuorateCommand.of(program, context).execute("--help");
+    Files.writeString(Path.of(program + (hasColors ? ".color" : ".plain")), text.toString());
   }
 
   private static String kubeconfig(String server, String certificate, String key) {

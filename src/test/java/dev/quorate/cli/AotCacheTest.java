@@ -53,7 +53,8 @@ class AotCacheTest {
 
   private List<String> runCommands() throws IOException {
     var outputs = new ArrayList<String>();
-    for (var command : List.of("--help", "generate-completion", "status zk", "restore --help")) {
+    for (var command :
+        List.of("--help", "generate-completion", "status zk", "restore --help", "doctor --help")) {
       outputs.add(cli.run(command));
     }
     return outputs;
@@ -63,17 +64,19 @@ class AotCacheTest {
   void cacheProvidesTheClassesAndNeverChangesTheOutput() throws IOException {
     cli.environment.put("XDG_CACHE_HOME", "/dev/null");
     var expected = runCommands();
-    var help = expected.getFirst();
+    var help = expected.getLast();
     assertThat(help).startsWith("Usage: quorate").endsWith("exit 0\n");
     cli.environment.remove("XDG_CACHE_HOME");
 
-    assertThat(cli.run("--help")).isEqualTo(help);
+    assertThat(cli.run("doctor --help")).isEqualTo(help);
     assertThat(cli.awaitCaches()).hasSize(1);
     assertThat(runCommands()).isEqualTo(expected);
     assertThat(helpWith("-Xlog:class+load"))
         .contains("cli.cluster.LiveMember source: shared objects file")
         .as("a signed jar takes long to open")
         .doesNotContain("org.bouncycastle");
+    cli.environment.put("_JAVA_OPTIONS", "-Xlog:class+load");
+    assertThat(cli.run("--help")).as("needs no JVM").isEqualTo(expected.getFirst());
     assertThat(helpWith("-Xshare:off")).isEqualTo(help);
     assertThat(helpWith("-Xmx40g")).as("a heap that the cache does not fit").isEqualTo(help);
 
@@ -81,12 +84,12 @@ class AotCacheTest {
     var content = Files.readAllBytes(cache);
     Files.delete(cache);
     InstalledCli.chmod(Files.write(cache, Arrays.copyOf(content, content.length / 2)), "rw-------");
-    assertThat(cli.run("--help")).as("a truncated cache").isEqualTo(help);
+    assertThat(cli.run("doctor --help")).as("a truncated cache").isEqualTo(help);
   }
 
   private String helpWith(String option) throws IOException {
     cli.environment.put("_JAVA_OPTIONS", option);
-    var output = cli.run("--help");
+    var output = cli.run("doctor --help");
     cli.environment.remove("_JAVA_OPTIONS");
     return output.replaceFirst("Picked up .*\n", "");
   }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -73,6 +74,8 @@ class CompletionTest {
     var lines =
         commands.getSubcommands().entrySet().stream()
             .flatMap(command -> completionEntries(command.getKey(), command.getValue()))
+            // The script reads the commands only up to the first option.
+            .sorted(Comparator.comparing(line -> line.matches("\\S+ -.*")))
             .toList();
     new GoldenFile(COMPLETIONS_FILE).assertUpToDate(Lines.join(lines), CompletionTest.class);
   }
@@ -97,7 +100,9 @@ class CompletionTest {
 
   @Test
   void completionOffersCommands() throws Exception {
-    assertThat(completionsFor("")).contains("status", "doctor", "explain").endsWith(":4");
+    assertThat(completionsFor(""))
+        .contains("status", "doctor", "explain", "version")
+        .endsWith(":4");
   }
 
   @Test
