@@ -108,7 +108,7 @@ public final class BackupControllers implements AutoCloseable {
         loops.add(
             ZookeeperBackupSchedule.class,
             new BackupScheduleReconciler(
-                new LogArchivePods(writer, dependencies.image(), source),
+                new LogArchivePods(writer, dependencies.image(), source, dependencies.logReader()),
                 uploads,
                 dependencies.logReader(),
                 this::cachedBackups,

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.job.ArchiveBacklog;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +32,10 @@ import java.util.stream.Stream;
  * @param image provides the image of the pods
  */
 record LogArchivePods(
-    ObjectWriter writer, BackupImageProvider image, BackupEnsembleLookup ensembles) {
+    ObjectWriter writer,
+    BackupImageProvider image,
+    BackupEnsembleLookup ensembles,
+    Function<Pod, List<String>> logReader) {
   private static final String NAME_SUFFIX = "-log";
 
   /** Returns why the schedule cannot take any backup, whether or not one is due. */
@@ -93,9 +98,9 @@ record LogArchivePods(
   }
 
   /**
-   * Deletes the pods of a deleted ensemble once no member can acknowledge a write. A pod uploads
-   * its last transactions when it terminates. A pod that runs but is not ready stays, because its
-   * uploads may be failing, and it may have the only copy of the last writes.
+   * Deletes the pods of a deleted ensemble once no member can acknowledge a write. A running pod
+   * may have the only copy of the last writes, so it stays until it reports that it has stored
+   * them.
    */
   private ConditionValue stopAfterDeletion(
       ZookeeperBackupSchedule schedule, OwnedPods ownedPods, ConditionValue missing) {
@@ -104,14 +109,17 @@ record LogArchivePods(
       return missing;
     }
     var kept =
-        pods.stream().filter(pod -> JobPodStatus.isRunning(pod) && !isArchiving(pod)).toList();
+        pods.stream()
+            .filter(JobPodStatus::isRunning)
+            .filter(pod -> ArchiveBacklog.fromLog(logReader.apply(pod)) != ArchiveBacklog.EMPTY)
+            .toList();
     delete(pods.stream().filter(pod -> !kept.contains(pod)));
     if (kept.isEmpty()) {
       return missing;
     }
     return ConditionValue.ofFalse(
         missing.reason(),
-        "%s; pod %s may not have stored the last writes, so it runs until you delete the schedule; to check for upload errors, run %s"
+        "%s; pod %s runs until it has stored the last writes, or you delete the schedule; to check for upload errors, run %s"
             .formatted(
                 missing.message(),
                 OwnedPods.name(kept.getFirst()),

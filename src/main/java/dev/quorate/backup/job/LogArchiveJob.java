@@ -7,6 +7,7 @@ import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.model.job.ArchiveBacklog;
 import dev.quorate.model.job.BackupTask;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,6 +176,7 @@ public record LogArchiveJob(
       throws IOException, InterruptedException {
     boolean hasEnded = false;
     long lastUploadNanos = System.nanoTime();
+    var backlog = ArchiveBacklog.POSSIBLE;
     while (!hasEnded
         && !run.shouldStop().getAsBoolean()
         && observer.peer().filter(GapDetectingPeer::hasGap).isEmpty()) {
@@ -183,16 +185,25 @@ public record LogArchiveJob(
       var until = peer.map(one -> one.confirmConnection(safetyMargin())).orElse(Instant.EPOCH);
       if (peer.isPresent()
           && isUploadDue(elapsed, !uploader.hasUploaded(peer.get().requestedZxid()))) {
-        uploadNewTransactions(peer.get(), until, uploader, run.store());
+        backlog = report(backlog, uploadNewTransactions(peer.get(), until, uploader, run.store()));
         lastUploadNanos = System.nanoTime();
       }
       hasEnded = observer.awaitTermination(POLL_INTERVAL);
     }
+    report(backlog, ArchiveBacklog.POSSIBLE);
     uploadRemaining(observer, uploader, run.store());
     if (hasEnded) {
       throw new IOException("the observer that receives the ensemble's transactions has stopped");
     }
     observer.peer().flatMap(GapDetectingPeer::findGap).ifPresent(LogArchiveJob::reportGap);
+  }
+
+  /** Repeats an empty backlog, because the operator reads only recent lines. */
+  private static ArchiveBacklog report(ArchiveBacklog previous, ArchiveBacklog current) {
+    if (current == ArchiveBacklog.EMPTY || current != previous) {
+      LOG.info("{}", current.toLogLine());
+    }
+    return current;
   }
 
   private static void reportGap(String reason) {
@@ -224,7 +235,7 @@ public record LogArchiveJob(
     LOG.error("could not archive the last transactions, up to zxid 0x{}", zxid);
   }
 
-  private void uploadNewTransactions(
+  private ArchiveBacklog uploadNewTransactions(
       GapDetectingPeer peer, Instant until, LogSegmentUploader uploader, BackupStorageBackend store)
       throws MissingTransactionsException {
     var committed = peer.lastCommittedZxid();
@@ -232,15 +243,18 @@ public record LogArchiveJob(
     if (committed.isEmpty() || peer.hasGap()) {
       peer.reloadCertificates();
       var received = peer.lastReceivedZxid();
-      if (received.isPresent()) {
-        // The members may never come back, so the last transactions must not wait for a leader.
-        upload(received.getAsLong(), Instant.EPOCH, uploader, store);
-      }
+      // The members may never come back, so the last transactions must not wait for a leader.
+      boolean isStored =
+          received.isPresent()
+              && upload(received.getAsLong(), Instant.EPOCH, uploader, store).orElse(false);
       progress.recordBlocker(
           "there is no connection to a leader whose transactions continue the archive");
-    } else if (upload(committed.getAsLong(), until, uploader, store).isPresent()) {
+      return isStored ? ArchiveBacklog.EMPTY : ArchiveBacklog.POSSIBLE;
+    }
+    if (upload(committed.getAsLong(), until, uploader, store).isPresent()) {
       progress.recordSuccess();
     }
+    return ArchiveBacklog.POSSIBLE;
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
+import dev.quorate.model.job.ArchiveBacklog;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -61,11 +62,14 @@ class LogArchivePodsTest {
         ZookeeperBackupSchedule.class);
   }
 
+  private List<String> podLog = List.of();
+
   private LogArchivePods newManager(String image, EnsembleCache ensembles) {
     return new LogArchivePods(
         new ObjectWriter(client),
         () -> new JobImage(image, List.of()),
-        new BackupEnsembleLookup(new EnsembleLookup(ensembles, client, "quorate")));
+        new BackupEnsembleLookup(new EnsembleLookup(ensembles, client, "quorate")),
+        _ -> podLog);
   }
 
   /** Reconciles once and returns the resulting pods. */
@@ -468,7 +472,8 @@ class LogArchivePodsTest {
 
   @Test
   void podOfADeletedEnsembleIsDeletedAfterTheLastMember() {
-    var pod = archiving(createFirstPod());
+    var pod = runningAndReadyPod();
+    podLog = List.of(ArchiveBacklog.EMPTY.toLogLine());
     var member =
         new PodBuilder()
             .withNewMetadata()
@@ -488,15 +493,27 @@ class LogArchivePodsTest {
     assertThat(client.resource(pod).get()).isNull();
   }
 
+  /** A pod stays ready for two minutes after its uploads have begun to fail. */
   @Test
   void podThatMayHaveUnstoredWritesOutlivesItsEnsemble() {
+    var pod = runningAndReadyPod();
+    assertThat(reconcileWithoutEnsemble(pod)).contains("kubectl logs nightly-log -n ns");
+
+    podLog = List.of(ArchiveBacklog.EMPTY.toLogLine(), ArchiveBacklog.POSSIBLE.toLogLine());
+    reconcileWithoutEnsemble(pod);
+    assertThat(client.resource(pod).get()).isNotNull();
+  }
+
+  private Pod runningAndReadyPod() {
     var pod = createFirstPod();
     pod.setStatus(
         Yaml.parse(
             PodStatus.class,
-            "{phase: Running, containerStatuses: [{name: backup, ready: false, state: {running: {}}}]}"));
-
-    assertThat(reconcileWithoutEnsemble(pod)).contains("kubectl logs nightly-log -n ns");
-    assertThat(client.resource(pod).get()).isNotNull();
+            """
+            phase: Running
+            conditions: [{type: Ready, status: "True"}]
+            containerStatuses: [{name: backup, ready: true, state: {running: {}}}]
+            """));
+    return pod;
   }
 }

@@ -8,6 +8,7 @@ import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.ArchiveBacklog;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
@@ -193,7 +194,12 @@ class LogArchiveJobIT {
     long last = followWrites(Duration.ofSeconds(10));
     ensemble.server(1).kill();
 
-    Eventually.holds("the last write is stored", () -> lastArchivedZxid() == last);
+    Eventually.holds(
+        "the pod reports that it has stored everything",
+        () ->
+            ArchiveBacklog.fromLog(Files.readAllLines(folder.resolve("pod.log")))
+                == ArchiveBacklog.EMPTY);
+    assertThat(lastArchivedZxid()).isEqualTo(last);
   }
 
   @Test
