@@ -72,8 +72,12 @@ final class MissingClientTracker {
     if (sample.members().values().stream().anyMatch(this::hasExpiredSessions)) {
       baseline = baseline.withExpiry(sample.at());
     }
+    boolean areExpiriesCounted = hasSameCountingLeader(sample);
     if (detectInterruption(sample)) {
-      baseline = baseline.withInterruption(sample.at());
+      baseline =
+          areExpiriesCounted
+              ? baseline.withFollowerRestart(sample.at())
+              : baseline.withInterruption(sample.at());
     }
     takeSnapshot(sample)
         .ifPresent(snapshot -> {
@@ -239,6 +243,13 @@ final class MissingClientTracker {
         || now.observed().isElecting()
         || !earlier.podUid().equals(now.podUid())
         || earlier.restarts() != now.restarts();
+  }
+
+  private boolean hasSameCountingLeader(EnsembleSample now) {
+    return lastEpoch.equals(PastSample.leaderEpoch(now))
+        && now.leader()
+            .filter(leader -> leader.metric(DiagnosticMetric.SESSIONS_EXPIRED).isPresent())
+            .isPresent();
   }
 
   private boolean hasExpiredSessions(MemberSample now) {

@@ -115,4 +115,21 @@ class ClientTrackerTest {
     interrupt();
     assertThat(sample(Map.of(A, 2), 2)).containsExactly(B);
   }
+
+  /** The leader would have counted an expiry. */
+  @Test
+  void sessionThatEndsWithoutAnExpiryAroundAFollowersRestartWasClosed() {
+    clients = clients.withFollowerRestart(now.plusSeconds(15));
+    assertThat(sample(Map.of(A, 1, B, 1), 2)).isEmpty();
+    interrupt();
+    IntStream.range(0, 9).forEach(_ -> assertThat(sample(Map.of(A, 1, B, 1), 2)).isEmpty());
+  }
+
+  @Test
+  void sessionThatExpiresAfterAFollowersRestartIsMissing() {
+    clients = clients.withFollowerRestart(now.plusSeconds(15));
+    assertThat(sample(Map.of(A, 2), 3)).isEmpty();
+    clients = clients.withExpiry(now.plusSeconds(15));
+    assertThat(sample(Map.of(A, 2), 2)).containsExactly(B);
+  }
 }

@@ -20,12 +20,17 @@ import java.util.stream.Stream;
  *
  * @param clients the clients by address
  * @param lastInterruption when clients last lost their connections involuntarily
+ * @param lastPossibleExpiry when sessions last expired, or could have without being counted, as in
+ *     an election
  * @param lastSample the newest sample
  */
 public record ClientTracker(
-    Map<String, Client> clients, Instant lastInterruption, Optional<SessionSample> lastSample) {
+    Map<String, Client> clients,
+    Instant lastInterruption,
+    Instant lastPossibleExpiry,
+    Optional<SessionSample> lastSample) {
   public static final ClientTracker EMPTY =
-      new ClientTracker(Map.of(), Instant.EPOCH, Optional.empty());
+      new ClientTracker(Map.of(), Instant.EPOCH, Instant.EPOCH, Optional.empty());
 
   /** Members update their client list every ten seconds and are polled every fifteen. */
   private static final Duration REPORTING_DELAY = Duration.ofSeconds(30);
@@ -82,17 +87,22 @@ public record ClientTracker(
 
   /** Records that connections were lost. Later samples show which clients were affected. */
   public ClientTracker withInterruption(Instant time) {
+    return withFollowerRestart(time).withExpiry(time);
+  }
+
+  /** Records that connections were lost, while the leader kept counting expired sessions. */
+  public ClientTracker withFollowerRestart(Instant time) {
     var expected = new HashMap<>(clients);
     lastSample
         .filter(SessionSample::allConnected)
         .ifPresent(
             sample -> expected.replaceAll((_, client) -> withoutClosedSessions(client, sample)));
-    return new ClientTracker(expected, time, lastSample);
+    return new ClientTracker(expected, time, lastPossibleExpiry, lastSample);
   }
 
   /** Records that sessions have expired, which can explain why a client was already absent. */
   public ClientTracker withExpiry(Instant time) {
-    return new ClientTracker(clients, time, lastSample);
+    return new ClientTracker(clients, time, time, lastSample);
   }
 
   /**
@@ -100,7 +110,7 @@ public record ClientTracker(
    */
   private Client withoutClosedSessions(Client client, SessionSample sample) {
     int sessions = client.currentSessions();
-    return sessions < client.usualSessions() && !wasInterrupted(client)
+    return sessions < client.usualSessions() && !wasInterrupted(client, sample)
         ? new Client(sessions, sessions, sample.at(), sample.sessions(), false)
         : client;
   }
@@ -109,7 +119,7 @@ public record ClientTracker(
   public ClientTracker without(Set<String> addresses) {
     var remaining = new HashMap<>(clients);
     remaining.keySet().removeAll(addresses);
-    return new ClientTracker(remaining, lastInterruption, lastSample);
+    return new ClientTracker(remaining, lastInterruption, lastPossibleExpiry, lastSample);
   }
 
   public ClientTracker next(SessionSample sample) {
@@ -119,7 +129,7 @@ public record ClientTracker(
         .distinct()
         .forEach(address -> next.put(address, next(address, sample, countsAreExact)));
     next.values().removeIf(client -> client.usualSessions() == 0 && client.currentSessions() == 0);
-    return new ClientTracker(next, lastInterruption, Optional.of(sample));
+    return new ClientTracker(next, lastInterruption, lastPossibleExpiry, Optional.of(sample));
   }
 
   private Client next(String address, SessionSample sample, boolean countsAreExact) {
@@ -133,7 +143,8 @@ public record ClientTracker(
       int usual = Math.max(before.usualSessions(), confirmed);
       return new Client(usual, sessions, sample.at(), sample.sessions(), false);
     }
-    boolean missing = before.missing() || (wasInterrupted(before) && isOverdue(before, sample));
+    boolean missing =
+        before.missing() || (wasInterrupted(before, sample) && isOverdue(before, sample));
     return isExpected(before, missing, sample)
         ? new Client(
             before.usualSessions(),
@@ -144,8 +155,14 @@ public record ClientTracker(
         : new Client(sessions, sessions, sample.at(), sample.sessions(), false);
   }
 
-  private boolean wasInterrupted(Client client) {
-    return !lastInterruption.isBefore(client.lastCompleteAt().minus(REPORTING_DELAY));
+  /** A session that has ended without an expiry was closed by its client, even during a restart. */
+  private boolean wasInterrupted(Client client, SessionSample sample) {
+    var cause = hasSessionEnded(client, sample) ? lastPossibleExpiry : lastInterruption;
+    return !cause.isBefore(client.lastCompleteAt().minus(REPORTING_DELAY));
+  }
+
+  private static boolean hasSessionEnded(Client client, SessionSample sample) {
+    return sample.allConnected() && sample.sessions() < client.ensembleSessions();
   }
 
   /**
@@ -154,7 +171,7 @@ public record ClientTracker(
    */
   private boolean isOverdue(Client client, SessionSample sample) {
     var timeout = sample.maxSessionTimeout();
-    return (sample.allConnected() && sample.sessions() < client.ensembleSessions())
+    return hasSessionEnded(client, sample)
         || sample.at().isAfter(lastInterruption.plus(timeout).plus(REPORTING_DELAY))
         || sample.at().isAfter(client.lastCompleteAt().plus(timeout.multipliedBy(MAX_TIMEOUTS)));
   }
@@ -165,7 +182,7 @@ public record ClientTracker(
    */
   private boolean isExpected(Client client, boolean missing, SessionSample sample) {
     var retention =
-        missing || wasInterrupted(client)
+        missing || wasInterrupted(client, sample)
             ? MISSING_RETENTION
             : sample.maxSessionTimeout().plus(REPORTING_DELAY);
     return sample.at().isBefore(client.lastCompleteAt().plus(retention));
