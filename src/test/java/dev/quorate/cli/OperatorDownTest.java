@@ -121,6 +121,15 @@ class OperatorDownTest {
     assertThat(doctor.exitCode()).isEqualTo(ExitCode.PROBLEMS);
   }
 
+  /** The members may serve while the control plane has lost contact with all nodes. */
+  @Test
+  void unreachableNodesAloneProveNoOutage() throws IOException {
+    var cli = startVoters(SILENT, SILENT, SILENT);
+    List.of("zk-0", "zk-1", "zk-2").forEach(this::loseNodeOf);
+
+    assertLeadsWith(cli.run("doctor", "zk"), "quorum not confirmed (voters: 0 of 3 answering");
+  }
+
   @Test
   void listShowsNoQuorumFromAnOutdatedStatus() throws IOException {
     var cli = startVoters();

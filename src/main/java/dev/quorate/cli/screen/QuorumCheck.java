@@ -49,8 +49,13 @@ public record QuorumCheck(
     // During a migration, some voters are not members of this ZookeeperCluster.
     int unknown =
         Collections.frequency(states, VoterState.UNKNOWN) + Math.max(0, voters - names.size());
+    // Pods also turn unready when only the control plane has lost contact with their nodes.
+    int unreachable =
+        answering > 0
+            ? 0
+            : (int) names.stream().filter(name -> mayServeUnseen(facts, name)).count();
     return new QuorumCheck(
-        judge(serving, unknown, majorityOf(voters)),
+        judge(serving, unknown + unreachable, majorityOf(voters)),
         voters,
         answering,
         serving,
@@ -65,6 +70,11 @@ public record QuorumCheck(
       return Verdict.AVAILABLE;
     }
     return serving == 0 && unknown < majority ? Verdict.LOST : Verdict.UNCONFIRMED;
+  }
+
+  private static boolean mayServeUnseen(ClusterFacts facts, String name) {
+    return VoterState.of(facts, name) == VoterState.DOWN
+        && facts.pod(name).filter(pod -> pod.ip().isPresent() && pod.exit().isEmpty()).isPresent();
   }
 
   private static int majorityOf(int voters) {
