@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.server.ByteBufferInputStream;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
@@ -170,11 +171,17 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
         var znode = tree.getNode(set.getPath());
         yield znode == null || RegainedAccess.restrictsAnyone(tree.getACL(znode), set.getAcl());
       }
-      case CreateTxn create when copy.containsKey(create.getPath()) ->
-          RegainedAccess.restrictsAnyone(copy.get(create.getPath()).acl(), create.getAcl());
+      case CreateTxn create -> isRecreatedWithLessAccess(create.getPath(), create.getAcl());
+      case CreateTTLTxn create -> isRecreatedWithLessAccess(create.getPath(), create.getAcl());
+      case CreateContainerTxn create ->
+          isRecreatedWithLessAccess(create.getPath(), create.getAcl());
       case DeleteTxn delete -> isAncestor(delete.getPath());
       case null, default -> false;
     };
+  }
+
+  private boolean isRecreatedWithLessAccess(String path, List<ACL> acl) {
+    return copy.containsKey(path) && RegainedAccess.restrictsAnyone(copy.get(path).acl(), acl);
   }
 
   private boolean isAncestor(String path) {

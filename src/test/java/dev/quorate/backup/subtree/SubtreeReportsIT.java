@@ -119,4 +119,15 @@ class SubtreeReportsIT {
 
     assertThat(zk.restore(child, until, false).message()).contains("world:anyone");
   }
+
+  @Test
+  void accessBelowARestrictedContainerIsReported() throws Exception {
+    var parent = zk.create("/container", 0);
+    zk.create(parent + "/open", 0);
+    var until = ArchivedEnsemble.now();
+    zk.deleteAll(parent);
+    zk.client.create(parent, null, RESTRICTED, CreateMode.CONTAINER);
+
+    assertThat(zk.restore(parent, until, false).message()).contains("world:anyone");
+  }
 }
