@@ -90,7 +90,12 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
           events.add(Reason.RESTARTING_MEMBERS, evict.pod(), evict.message());
       case Action.Reconfigure change -> events.add(reconfigureReason(change), change.message());
       case Action.RemovePods remove ->
-          events.add(Reason.REMOVING_MEMBER, remove.message() + "; deleting its pod");
+          events.add(
+              Reason.REMOVING_MEMBER,
+              remove.message()
+                  + (remove.members().size() == 1
+                      ? "; deleting its pod"
+                      : "; deleting their pods"));
       case Action.ReplaceVolumes replace ->
           events.add(Reason.REPLACING_MEMBER, replace.pod(), replace.message());
       case Action.DeleteVolumes delete ->

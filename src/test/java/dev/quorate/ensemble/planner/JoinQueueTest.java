@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JoinQueue;
 import dev.quorate.model.Labels;
@@ -208,5 +209,43 @@ class JoinQueueTest {
 
     assertThat(steps.nextStepsWithActualRevisions(edited, states))
         .containsExactly("wait for AddingMember zk-3");
+  }
+
+  /** Otherwise all new voters would get the change before its canary has passed. */
+  @Test
+  void rollingRestartGoesBeforeTheQueuedVoters() {
+    var states = fifthIsNext().revision(PlannerFixture.revisions(FIVE).voters()).revision(1, "old");
+    var paused = Ensembles.of(5).rolloutPaused().build();
+
+    assertThat(steps.nextStepsWithActualRevisions(FIVE, states))
+        .containsExactly("keep 4 pods, not [5]");
+    states.replicas(4).podMissing(5);
+    assertThat(steps.nextStepsWithActualRevisions(FIVE, states)).containsExactly("evict zk-0");
+    assertThat(steps.nextStepsWithActualRevisions(paused, states))
+        .containsExactly("wait for RolloutPaused zk-0");
+  }
+
+  @Test
+  void brokenVoterIsReplacedWhileAPodIsQueued() {
+    var states =
+        JoinQueues.waiting(ObservedStates.healthy(4).replicas(5).electing(1), 5)
+            .change(1, member -> member.requests = new PodFacts.UserRequests(true, false));
+
+    assertThat(steps.nextSteps(FIVE, states)).singleElement().asString().startsWith("leave [1]");
+  }
+
+  @Test
+  void messagesDoNotClaimThatAQueuedMemberIsStuckOrHasLeft() {
+    var outdated =
+        fifthIsNext().revision(PlannerFixture.revisions(FIVE).voters()).revision(5, "old");
+
+    assertThat(actions(steps.planWithActualRevisions(FIVE, outdated), Action.DeletePod.class))
+        .map(Action.DeletePod::message)
+        .singleElement()
+        .asString()
+        .startsWith("the pod waits to join");
+    assertThat(actions(steps.plan(Ensembles.three(), fifthIsNext()), Action.RemovePods.class))
+        .map(Action.RemovePods::message)
+        .containsExactly("zk-4 is not in the ensemble");
   }
 }

@@ -74,12 +74,17 @@ public final class BrokenPods {
             && isStuck(input, id, pod)
             && !wouldLoseNeededData(input, id)
         ? Optional.of(
-            "the pod is stuck on the outdated revision %s; the current revision is %s"
-                    .formatted(pod.revision().orElse("unknown"), desired.get())
+            "the pod %s the outdated revision %s; the current revision is %s"
+                    .formatted(
+                        describeWait(input, id), pod.revision().orElse("unknown"), desired.get())
                 + RevisionChange.of(input.state().member(id), input.desired().revisions())
                     .map(change -> ", because " + change.describe())
                     .orElse(""))
         : Optional.empty();
+  }
+
+  private static String describeWait(PlanInput input, MemberId id) {
+    return input.state().waitsToJoin(id) ? "waits to join, but has" : "is stuck on";
   }
 
   /**

@@ -137,10 +137,17 @@ public final class JoinQueueSteps {
         || input.committedConfig().voters().size() < MIN_FAULT_TOLERANT_VOTERS) {
       return Optional.empty();
     }
-    return Stream.of(Role.values()).flatMap(role -> scaleDown(input, role).stream()).findFirst();
+    return Stream.of(Role.values())
+        .flatMap(role -> scaleDown(input, role, "while changes are held back").stream())
+        .findFirst();
   }
 
-  private static Optional<RuleResult> scaleDown(PlanInput input, Role role) {
+  /** Removes the waiting pods of voters, with which the PDB would allow no restart. */
+  public static Optional<RuleResult> yieldToRollingRestart(PlanInput input) {
+    return scaleDown(input, Role.VOTER, "before the rolling restart");
+  }
+
+  private static Optional<RuleResult> scaleDown(PlanInput input, Role role, String when) {
     var state = input.state();
     var listed = input.topology().servers().stream().map(ServerLine::id).toList();
     var removed =
@@ -153,7 +160,8 @@ public final class JoinQueueSteps {
     }
     String message =
         removed.stream().map(input::podName).collect(Collectors.joining(", "))
-            + " cannot join while changes are held back";
+            + " cannot join "
+            + when;
     var set = StatefulSetScaling.withReplicas(role, input, state.replicas(role) - removed.size());
     return Optional.of(
         new RuleResult.Act(

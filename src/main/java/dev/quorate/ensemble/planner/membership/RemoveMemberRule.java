@@ -58,13 +58,13 @@ public final class RemoveMemberRule implements PlanningRule {
     return Optional.of(
         new RuleResult.Act(
             input.stage(
-                Reason.REMOVING_MEMBER, "deleting the pods of the removed members " + names),
+                Reason.REMOVING_MEMBER, "deleting the pods that are no longer needed: " + names),
             new Action.RemovePods(
                 removed,
                 fence(input, removed),
                 StatefulSetScaling.withReplicas(role, input, needed),
                 ContactPoints.of(input),
-                names + " left the ensemble")));
+                names + (removed.size() == 1 ? " is" : " are") + " not in the ensemble")));
   }
 
   /**

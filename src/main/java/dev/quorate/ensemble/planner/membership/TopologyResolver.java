@@ -272,7 +272,7 @@ public final class TopologyResolver {
         quorum
             .config()
             .ifKnown()
-            .map(config -> MembershipDiff.of(Role.VOTER, config, ensemble).isJoinInProgress(state))
+            .map(config -> MembershipDiff.of(Role.VOTER, config, ensemble).hasNewPods(state))
             .orElse(false);
     if (joining || quorum.hasTwoManagedVoters()) {
       return 0;

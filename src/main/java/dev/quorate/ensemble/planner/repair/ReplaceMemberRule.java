@@ -93,7 +93,8 @@ public final class ReplaceMemberRule implements PlanningRule {
 
   /** Otherwise no rolling restart can start, and the replacement may be what repairs the member. */
   private static boolean areAllSynced(PlanInput input) {
-    return input.health().keySet().stream().allMatch(input::isServing);
+    return input.health().keySet().stream()
+        .allMatch(id -> input.isServing(id) || input.state().waitsToJoin(id));
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
+import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.MembershipDiff;
@@ -48,6 +49,13 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
+    var result = nextStep(input);
+    return result instanceof RuleResult.NotApplicable
+        ? result
+        : JoinQueueSteps.yieldToRollingRestart(input).orElse(result);
+  }
+
+  private RuleResult nextStep(PlanInput input) {
     if (isMemberJoining(input)
         || toleratesNoFailure(input)
         || RecoveryRule.awaitsSecondVoter(input)) {
@@ -91,7 +99,7 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
   }
 
   /**
-   * A new voter that has a pod, or a new observer that has synced, joins before any member
+   * A new voter whose turn has come, or a new observer that has synced, joins before any member
    * restarts.
    */
   private static boolean isMemberJoining(PlanInput input) {

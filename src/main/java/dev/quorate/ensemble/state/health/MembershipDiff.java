@@ -48,13 +48,19 @@ public record MembershipDiff(SortedSet<MemberId> surplus, SortedSet<MemberId> mi
     return surplus.isEmpty() && missing.isEmpty();
   }
 
-  /**
-   * Whether a missing member has a pod or is about to get one again. A member without a pod has not
-   * started to join and can wait.
-   */
+  /** Whether a missing member has a pod or is about to get one again. The PDB counts that pod. */
+  public boolean hasNewPods(ObservedState state) {
+    return missingWithPod(state).findAny().isPresent();
+  }
+
+  /** A member without a pod, or in the join queue, has not started to join and can wait. */
   public boolean isJoinInProgress(ObservedState state) {
+    return missingWithPod(state).anyMatch(id -> !state.waitsToJoin(id));
+  }
+
+  private Stream<MemberId> missingWithPod(ObservedState state) {
     return missing.stream()
-        .anyMatch(id -> state.member(id).pod().isPresent() || state.isWithinReplicas(id));
+        .filter(id -> state.member(id).pod().isPresent() || state.isWithinReplicas(id));
   }
 
   /**
