@@ -1,6 +1,7 @@
 package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.scenario.load.ClientLoad;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -99,5 +101,45 @@ class UpgradeE2E {
           .as("other ready pods at each deletion")
           .isEqualTo(Collections.nCopies(MEMBERS, MEMBERS - 1L));
     }
+  }
+
+  /** The release of commit 2f3ffc8a creates one pod at a time, and does not know the join queue. */
+  @Test
+  void scaleUpFinishesAfterARollbackAndAfterAnUpgrade(TestReporter reporter) throws Exception {
+    var earlier = Path.of("target", "released-images", "2f3ffc8a.yaml");
+    assumeTrue(Files.exists(earlier), "needs dev/install/released-images 2f3ffc8a");
+    try (var env = TestEnvironment.withOperatorFrom(CURRENT_MANIFEST, NAMESPACE)) {
+      var zk = env.zk();
+      zk.apply(TestEnvironment.threeMemberManifest());
+      zk.awaitReady();
+      try (var load = ClientLoad.start(zk::addresses)) {
+        pauseScaleUpWithPods(env, 5);
+        env.operator().upgrade(earlier);
+        assertThat(env.cluster().kubectlIn(NAMESPACE, "get", "pod", "zk-4")).contains("Init:0/1");
+        var start = Instant.now();
+        assertResumesWithoutRestarts(zk);
+        reporter.publishEntry("scale-up after the rollback", load.formatTimings(start));
+
+        zk.patchSpec("{\"replicas\":3}");
+        zk.awaitReady();
+        pauseScaleUpWithPods(env, 4);
+        env.operator().upgrade(CURRENT_MANIFEST);
+        assertResumesWithoutRestarts(zk);
+        load.assertGuaranteesKept(reporter);
+      }
+    }
+  }
+
+  private static void pauseScaleUpWithPods(TestEnvironment env, int pods) {
+    env.zk().patchSpec("{\"replicas\":5}");
+    env.cluster().await(pods + " pods", NAMESPACE, () -> env.zk().uids().size() >= pods);
+    env.zk().patchSpec("{\"paused\":true}");
+  }
+
+  private static void assertResumesWithoutRestarts(EnsembleOnCluster zk) {
+    var before = zk.podFingerprints();
+    zk.patchSpec("{\"paused\":null}");
+    zk.awaitReady();
+    assertThat(zk.podFingerprints()).hasSize(5).containsAll(before);
   }
 }
