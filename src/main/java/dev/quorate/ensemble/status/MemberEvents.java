@@ -39,7 +39,7 @@ record MemberEvents(StatusView before, StatusView after, EventCollector events) 
       }
       if (to.get() == MemberState.SYNCED) {
         reportRecovery(member, observed);
-      } else if (isFailure(from.get(), to.get())
+      } else if (isFailure(member.name(), from.get(), to.get())
           && !isPlannedEmptyStart(member, observed)
           && !isMiscounted(member, observed)) {
         events.add(eventReason(to.get()), member.name(), member.name() + ": " + member.message());
@@ -82,12 +82,27 @@ record MemberEvents(StatusView before, StatusView after, EventCollector events) 
         .isPresent();
   }
 
-  private boolean isFailure(MemberState from, MemberState to) {
+  private boolean isFailure(String member, MemberState from, MemberState to) {
     boolean lost =
         from == MemberState.SYNCED
             && !PlannedOutage.isActive(after)
-            && (after.isTrue(ConditionType.QUORUM_AVAILABLE) || !isElection(to));
+            && (isLeftOutOfQuorum(member) || !isElection(to));
     return lost || FAILURE_STATES.contains(to);
+  }
+
+  /**
+   * Members answer at different moments, so a status can show a leader while the followers of the
+   * previous one still elect. A previous leader that has lost its followers is reported.
+   */
+  private boolean isLeftOutOfQuorum(String member) {
+    return after.isTrue(ConditionType.QUORUM_AVAILABLE)
+        && (before.leader().equals(after.leader())
+            || before.leader().filter(member::equals).isPresent())
+        && after
+            .leader()
+            .flatMap(after::member)
+            .filter(leader -> MemberState.TERMINATING.text().equals(leader.state()))
+            .isEmpty();
   }
 
   private void reportRecovery(MemberStatus member, ObservedState observed) {

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.testing.ObservedStates;
 import org.junit.jupiter.api.Test;
 
-/** Tests the events when more members report that they follow than their leader counts. */
+/** Tests the events when the leader and a follower answer at different moments of a restart. */
 class MiscountedFollowerTest {
   private final ReconcileSequence serving =
-      ReconcileSequence.startingAfter(ReconcileSummaries.threeVoters(healthy(3)));
+      ReconcileSequence.startingAfter(ReconcileSummaries.threeVoters(healthy(3).leader(3)));
   private final ObservedStates miscounted = healthy(3).leader(3).leaderMissesAFollower();
 
   /** The leader has answered just before that member joined. */
@@ -21,6 +21,26 @@ class MiscountedFollowerTest {
 
     assertThat(restarting.reconcile(miscounted).headlines())
         .noneMatch(headline -> headline.startsWith("Warning"));
+  }
+
+  @Test
+  void electionThatTheStoppingLeaderHasNotSeenCausesNoWarning() {
+    var stopping = healthy(3).leader(3).electing(1).terminating(3);
+
+    assertThat(serving.reconcile(stopping).headlines())
+        .noneMatch(headline -> headline.startsWith("Warning"));
+  }
+
+  @Test
+  void followerThatIsLateForANewLeaderCausesNoWarning() {
+    assertThat(serving.reconcile(healthy(3).leader(2).electing(1)).headlines())
+        .noneMatch(headline -> headline.startsWith("Warning"));
+  }
+
+  @Test
+  void leaderThatIsCutOffCausesAWarning() {
+    assertThat(serving.reconcile(healthy(3).leader(2).electing(3)).headlines())
+        .contains("Warning VoterNotSynced zk-2");
   }
 
   @Test
