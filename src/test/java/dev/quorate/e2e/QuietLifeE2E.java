@@ -40,6 +40,8 @@ class QuietLifeE2E extends NodeTestBase {
       List.of(
           // The spec: the test node's ZooKeeper release may have known vulnerabilities.
           Pattern.compile("\\bVersionRisk: "),
+          // The spec: it lets all voters run on the only node.
+          Pattern.compile("FewVoters: The ensemble has all voters on one node"),
           // A slow machine: these rules compare a duration with a threshold.
           Pattern.compile(
               "\\b(SlowLogDisk|SlowReads|SlowWrites|SlowElection|SlowSync|ProbeSlow|LongPauses): "));
@@ -52,6 +54,8 @@ class QuietLifeE2E extends NodeTestBase {
     var release = newestRelease();
     reporter = testReporter;
     setUpInNamespace(NAMESPACE);
+    // Pods that an earlier run has left may run a different build with the same tag.
+    env.operator().restart();
     recorder = new NoiseRecorder(cluster, NAMESPACE);
 
     assertAll(() -> runSteps(release), this::assertQuiet);
