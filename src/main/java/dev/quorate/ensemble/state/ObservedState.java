@@ -306,16 +306,20 @@ public record ObservedState(
     return knownMembership().map(RecordedMembership::memberRecords).orElse(MemberRecords.NONE);
   }
 
+  /** Whether the member's turn to join has not come. Its pod may be on its way out, or gone. */
+  public boolean isQueued(MemberId id) {
+    return memberRecords().joinQueue().waitingPods().containsKey(id)
+        && member(id).server().ifKnown().isEmpty();
+  }
+
   /** Whether the member's pod was requested ahead of its turn to join, and must still wait. */
   public boolean waitsToJoin(MemberId id) {
-    return memberRecords().joinQueue().waitingPods().containsKey(id)
-        && isWithinReplicas(id)
-        && member(id).server().ifKnown().isEmpty();
+    return isQueued(id) && isWithinReplicas(id);
   }
 
   /** Whether the member has been in the join queue since then. That wait counts for no deadline. */
   public boolean hasWaitedToJoinSince(MemberId id, Instant time) {
-    return waitsToJoin(id)
+    return isQueued(id)
         || memberRecords()
             .joinQueue()
             .startTime(id)

@@ -80,6 +80,8 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
 
   private void report(Action action, boolean steadyState) {
     switch (action) {
+      case Action.DeletePod delete when delete.reason() == Reason.REMOVING_MEMBER ->
+          events.add(delete.reason(), delete.message() + "; deleting its pod");
       case Action.DeletePod delete ->
           events.add(
               delete.reason(),

@@ -8,6 +8,8 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JoinQueue;
 import dev.quorate.model.Labels;
@@ -26,6 +28,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,10 +222,26 @@ class JoinQueueTest {
 
     assertThat(steps.nextStepsWithActualRevisions(FIVE, states))
         .containsExactly("keep 4 pods, not [5]");
-    states.replicas(4).podMissing(5);
+    states.replicas(4).terminating(5);
+    assertThat(steps.nextStepsWithActualRevisions(FIVE, states)).doesNotContain("make 5 pods");
+    states.podMissing(5);
     assertThat(steps.nextStepsWithActualRevisions(FIVE, states)).containsExactly("evict zk-0");
     assertThat(steps.nextStepsWithActualRevisions(paused, states))
         .containsExactly("wait for RolloutPaused zk-0");
+  }
+
+  /** The user has lowered the replicas from seven to the five that the quota allows. */
+  @Test
+  void surplusPodsReleaseTheQuotaThatTheNextMemberNeeds() {
+    var states = JoinQueues.waiting(ObservedStates.healthy(3).replicas(5).podMissing(4), 6, 7);
+    assertThat(steps.nextSteps(FIVE, states)).containsExactly("wait for AddingMember zk-3");
+
+    var refusal = new WarningEvent("FailedCreate", "exceeded quota: pods");
+    states.change(4, member -> member.warningEvent = Probed.known(Optional.of(refusal)));
+
+    assertThat(steps.nextSteps(FIVE, states)).containsExactly("delete zk-5");
+    assertThat(steps.nextSteps(Ensembles.of(7).build(), states.replicas(7)))
+        .containsExactly("wait for PodRefused zk-3");
   }
 
   @Test

@@ -74,4 +74,11 @@ class StalledConditionTest {
     assertThat(stalled(five, JoinQueues.started(states, 5, 900)).status()).isEqualTo("False");
     assertThat(stalled(five, JoinQueues.started(states, 5, 901)).status()).isEqualTo("True");
   }
+
+  @Test
+  void removalOfAPodThatHasWaitedLongIsNoStall() {
+    var states = JoinQueues.waiting(ObservedStates.healthy(3), 5).replicas(3).terminating(5);
+
+    assertThat(stalled(Ensembles.three(), states).status()).isEqualTo("False");
+  }
 }

@@ -47,6 +47,7 @@ public final class AddMemberRule implements PlanningRule {
     }
     if (input.state().isWithinReplicas(joiner)) {
       return recreateBrokenPod(input, joiner)
+          .or(() -> JoinQueueSteps.releaseQuota(input, joiner))
           .orElseGet(() ->
               input.state().waitsToJoin(joiner)
                   ? start(input, joiner, " is next to join and has no vote yet")

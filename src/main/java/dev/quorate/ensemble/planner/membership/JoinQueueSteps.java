@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.health.MemberHealthCheck;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JoinQueue;
 import dev.quorate.model.MemberId;
@@ -140,6 +141,31 @@ public final class JoinQueueSteps {
     return Stream.of(Role.values())
         .flatMap(role -> scaleDown(input, role, "while changes are held back").stream())
         .findFirst();
+  }
+
+  /**
+   * Deletes a queued pod that is no longer desired, if Kubernetes rejects the joiner's pod. The
+   * queued pod may hold the quota that the joiner needs, and a StatefulSet deletes no pod while it
+   * cannot create one.
+   */
+  static Optional<RuleResult> releaseQuota(PlanInput input, MemberId joiner) {
+    var state = input.state();
+    if (MemberHealthCheck.of(state.member(joiner), state).reason() != Reason.POD_REFUSED) {
+      return Optional.empty();
+    }
+    return state.members().keySet().stream()
+        .filter(id -> state.isQueued(id) && !state.isWithinReplicas(id))
+        .filter(id -> input.committedConfig().server(id).isEmpty())
+        .filter(id -> input.pod(id).filter(pod -> !pod.terminating()).isPresent())
+        .findFirst()
+        .map(id -> deleteSurplusPod(input, id));
+  }
+
+  private static RuleResult deleteSurplusPod(PlanInput input, MemberId id) {
+    String message = input.podName(id) + " has not joined, and is no longer needed";
+    return new RuleResult.Act(
+        input.stage(Reason.REMOVING_MEMBER, message),
+        Action.DeletePod.of(id, input.pod(id).orElseThrow(), Reason.REMOVING_MEMBER, message));
   }
 
   /** Removes the waiting pods of voters, with which the PDB would allow no restart. */

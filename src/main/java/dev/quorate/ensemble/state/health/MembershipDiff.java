@@ -55,7 +55,7 @@ public record MembershipDiff(SortedSet<MemberId> surplus, SortedSet<MemberId> mi
 
   /** A member without a pod, or in the join queue, has not started to join and can wait. */
   public boolean isJoinInProgress(ObservedState state) {
-    return missingWithPod(state).anyMatch(id -> !state.waitsToJoin(id));
+    return missingWithPod(state).anyMatch(id -> !state.isQueued(id));
   }
 
   private Stream<MemberId> missingWithPod(ObservedState state) {
