@@ -37,11 +37,12 @@ public sealed interface RuleResult {
     /** Holds a disruption back at the gate with the given name. */
     public static Held of(Disrupt disruption, String gate, DisruptionBlocker disruptionBlocker) {
       var blocker = disruptionBlocker.blocker();
+      var gateAndCheck = Stream.concat(Stream.of(gate), disruptionBlocker.check().stream());
       return new Held(
           new Stage(
               blocker.reason(),
               "%s; next: %s".formatted(blocker.fullMessage(), disruption.stage().message()),
-              Stream.concat(disruption.stage().decidedBy().stream(), Stream.of(gate)).toList()),
+              Stream.concat(disruption.stage().decidedBy().stream(), gateAndCheck).toList()),
           List.of(blocker),
           disruptionBlocker.until());
     }

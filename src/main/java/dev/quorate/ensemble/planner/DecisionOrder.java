@@ -68,7 +68,8 @@ import java.util.function.Function;
 
 /**
  * Lists every check that can make the operator wait, and the exemptions from it, in the order of
- * evaluation. The debug log shows the names of those that decided a plan as {@code decidedBy}.
+ * evaluation. The debug log shows the names of those that decided a plan as {@code decidedBy}. It
+ * omits the rules that did not apply, or that a guard has skipped.
  *
  * <ol>
  *   <li>{@link #earlyExit} and {@link #PRECONDITIONS}: if one applies, the spec is not applied.
@@ -200,7 +201,8 @@ final class DecisionOrder {
           // Before the rolling restart, so that no member restarts only to be removed.
           rule(new RemoveMemberRule()),
           // Before new members, so that they join servers with the same settings and version.
-          // The rule lists the cases in which it yields to them.
+          // The rule lists the cases in which it yields to them. Otherwise it first removes the
+          // pods of voters that wait to join, without any gate, because they close the PDB.
           rule(ROLLING_RESTART),
           rule(new AddMemberRule()),
           // Not urgent: HealRule corrects an address that keeps a voter from syncing.
@@ -250,7 +252,7 @@ final class DecisionOrder {
    *   <li>a stop, a bootstrap, a recovery, a restore, and the replacement of a StatefulSet;
    *   <li>healing, quarantine, data repair, and the correction of an address or role;
    *   <li>the restart of a broken member, or of a joining one that has an old superuser password;
-   *   <li>the removal, replacement or resize of a member that does not serve;
+   *   <li>the removal, replacement or resize of a member that does not serve or has not joined;
    *   <li>the later steps of an operation on one member, and the transfer of votes in a migration;
    *   <li>scaling away from two voters ({@link #exemptTwoVoters}).
    * </ul>

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PendingStep;
@@ -10,10 +11,10 @@ import dev.quorate.ensemble.planner.restart.MemberAvailability;
 import dev.quorate.ensemble.planner.restart.RestartGate;
 import dev.quorate.ensemble.planner.restart.RollingRestartRule;
 import dev.quorate.ensemble.planner.volume.VolumeExpansionRule;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Holds a replacement or a file system resize wherever a rolling restart would wait, because both
@@ -24,17 +25,24 @@ record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate
   @Override
   public Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     var reason = disruption.stage().reason();
-    return PendingStep.targetMember(disruption.action()).stream()
+    return PendingStep.targetMember(disruption.action())
         .filter(_ -> reason == Reason.REPLACING_MEMBER || reason == Reason.GROWING_VOLUMES)
         .filter(_ -> DivergenceGate.findBlocker(input).isEmpty())
         .filter(id -> !MemberAvailability.servesNoClients(input, input.state().member(id)))
-        .flatMap(id ->
-            Stream.of(
-                VolumeExpansionRule.findViolations(input),
-                RollingRestartRule.findVersionMismatches(input),
-                restartGate.findBlocker(input, id).map(Named::value).stream().toList()))
-        .flatMap(List::stream)
-        .findFirst()
-        .map(blocker -> new DisruptionBlocker(blocker, input.state().now()));
+        .flatMap(id -> findFailedCheck(input, id))
+        .map(failed ->
+            new DisruptionBlocker(failed.value(), input.state().now(), Optional.of(failed.name())));
+  }
+
+  private Optional<Named<Blocker>> findFailedCheck(PlanInput input, MemberId id) {
+    var violations = VolumeExpansionRule.findViolations(input);
+    var mismatches = RollingRestartRule.findVersionMismatches(input);
+    return first("VolumeExpansionRule.findViolations", violations)
+        .or(() -> first("RollingRestartRule.findVersionMismatches", mismatches))
+        .or(() -> restartGate.findBlocker(input, id));
+  }
+
+  private static Optional<Named<Blocker>> first(String check, List<Blocker> blockers) {
+    return blockers.stream().findFirst().map(blocker -> new Named<>(check, blocker));
   }
 }

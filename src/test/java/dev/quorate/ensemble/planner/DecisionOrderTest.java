@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.plan.NamedRule;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.Plan.Outcome;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.JoinQueues;
 import dev.quorate.testing.ObservedStates;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,28 @@ class DecisionOrderTest {
         Outcome.RULES_EVALUATED,
         "RollingRestartRule",
         "CanaryCheck");
+  }
+
+  @Test
+  void restartCheckThatHoldsAReplacementIsNamed() {
+    var ensemble = Ensembles.of(3).canary(Integer.MAX_VALUE).build();
+    var states =
+        outdated()
+            .revisionOfPod(1, PlannerFixture.revisions(ensemble).voters())
+            .change(3, member -> member.requests = new PodFacts.UserRequests(true, false));
+
+    assertThat(planner.planWithActualRevisions(ensemble, states).stage().decidedBy())
+        .startsWith("ReplaceMemberRule", "ReplacementGate", "CanaryCheck");
+  }
+
+  @Test
+  void removalOfWaitingPodsIsNamed() {
+    var states = JoinQueues.waiting(ObservedStates.healthy(4).replicas(5).revision("old"), 5);
+    assertDecision(
+        planner.planWithActualRevisions(Ensembles.of(5).build(), states),
+        Outcome.RULES_EVALUATED,
+        "RollingRestartRule",
+        "JoinQueueSteps.yieldToRollingRestart");
   }
 
   @Test

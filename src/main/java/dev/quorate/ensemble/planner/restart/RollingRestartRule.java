@@ -3,6 +3,7 @@ package dev.quorate.ensemble.planner.restart;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -42,7 +43,8 @@ import java.util.Optional;
  *
  * <p>It waits if an updated member runs the wrong version, if the only voter would lose its data
  * and stays alone, if the rollout is paused, or if the {@link RestartGate} is closed. The restart
- * of a broken member is a repair, which skips the pause and the disruption policy.
+ * of a broken member is a repair, which skips the pause and the disruption policy. Before it waits
+ * or restarts, it removes the pods of voters that wait to join.
  */
 public record RollingRestartRule(RestartGate gate) implements PlanningRule {
   private static final Duration MAX_RECONNECT_TIME = Duration.ofMinutes(1);
@@ -52,7 +54,10 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
     var result = nextStep(input);
     return result instanceof RuleResult.NotApplicable
         ? result
-        : JoinQueueSteps.yieldToRollingRestart(input).orElse(result);
+        : JoinQueueSteps.yieldToRollingRestart(input)
+            .map(
+                removal -> DecisionTrail.startWith("JoinQueueSteps.yieldToRollingRestart", removal))
+            .orElse(result);
   }
 
   private RuleResult nextStep(PlanInput input) {
