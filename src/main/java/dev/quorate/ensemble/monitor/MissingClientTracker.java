@@ -72,7 +72,7 @@ final class MissingClientTracker {
     if (sample.members().values().stream().anyMatch(this::hasExpiredSessions)) {
       baseline = baseline.withExpiry(sample.at());
     }
-    boolean areExpiriesCounted = hasSameCountingLeader(sample);
+    boolean areExpiriesCounted = hasSameCountingLeader(sample) && !hadLocalSessions();
     if (detectInterruption(sample)) {
       baseline =
           areExpiriesCounted
@@ -250,6 +250,13 @@ final class MissingClientTracker {
         && now.leader()
             .filter(leader -> leader.metric(DiagnosticMetric.SESSIONS_EXPIRED).isPresent())
             .isPresent();
+  }
+
+  /** A local session ends with its member's process, and the leader counts no expiry for it. */
+  private boolean hadLocalSessions() {
+    return lastServing.values().stream()
+        .flatMap(member -> load(member).stream())
+        .anyMatch(load -> load.localSessions() > 0);
   }
 
   private boolean hasExpiredSessions(MemberSample now) {

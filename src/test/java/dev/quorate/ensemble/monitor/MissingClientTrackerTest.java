@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
+import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
+import dev.quorate.ensemble.diagnosis.sample.MetricValues;
+import dev.quorate.ensemble.diagnosis.sample.ServerReport;
 import dev.quorate.ensemble.diagnosis.sample.Thresholds;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
+import dev.quorate.model.MemberId;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Yaml;
@@ -30,6 +34,7 @@ class MissingClientTrackerTest {
   private String address = "10.0.7.7";
   private Optional<ClientPod> pod = Optional.empty();
   private boolean localSessions;
+  private Map<MemberId, ServerReport> reports = Map.of();
   private final MissingClientTracker tracker =
       new MissingClientTracker(
           new Sampler.DataSources(
@@ -77,7 +82,7 @@ class MissingClientTrackerTest {
     var diagnosisContext =
         new DiagnosisContext(
             Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of(), false);
-    return tracker.update(EnsembleSample.of(diagnosisContext, states.build(), Map.of()));
+    return tracker.update(EnsembleSample.of(diagnosisContext, states.build(), reports));
   }
 
   private List<String> missingAfterElection() {
@@ -133,6 +138,21 @@ class MissingClientTrackerTest {
     givenPodAtTheAddress(-60, false);
 
     assertThat(missingAfterElection()).hasSize(1);
+  }
+
+  /** A global session that ends without an expiry was closed by its client. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyALocalSessionIsLostInAFollowersRestart(boolean isLocal) {
+    localSessions = isLocal;
+    var noExpiry = MetricValues.of(Map.of(DiagnosticMetric.SESSIONS_EXPIRED, 0.0));
+    reports = Map.of(new MemberId(2), new ServerReport(noExpiry, Optional.empty()));
+    givenPodAtTheAddress(-60, false);
+    sample(0, 3, 1);
+    sample(15, 3, 1);
+    update(ObservedStates.healthy(3).podMissing(1).at(NOW.plusSeconds(30)));
+
+    assertThat(sample(45, 3, 0)).hasSize(isLocal ? 1 : 0);
   }
 
   private void sampleWithoutAnswerFrom(int id) {
