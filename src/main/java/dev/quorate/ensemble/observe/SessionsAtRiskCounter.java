@@ -20,6 +20,12 @@ public final class SessionsAtRiskCounter {
    */
   static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
+  /** A member that can count its sessions logs the first number within two minutes. */
+  private static final Duration FIRST_COUNT_TIMEOUT = Duration.ofMinutes(3);
+
+  private static final Probed<Integer> NEVER_COUNTED =
+      Probed.unknown("the member logs no count; check that its image has Java 11 or newer");
+
   private static final Pattern COUNT_LINE =
       Pattern.compile("(?m)^quorate: sessions (?:with|without mutual) TLS: ([0-9]{1,9})$");
 
@@ -30,7 +36,12 @@ public final class SessionsAtRiskCounter {
   private final LongSupplier nanoTime;
   private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
 
-  private record CacheEntry(long readAt, Probed<Integer> sessions) {}
+  /**
+   * The last result for a pod.
+   *
+   * @param waitingSince since when the operator has waited for a count
+   */
+  private record CacheEntry(long readAt, long waitingSince, Probed<Integer> sessions) {}
 
   public SessionsAtRiskCounter(MemberLogs logs, LongSupplier nanoTime) {
     this.logs = logs;
@@ -40,14 +51,19 @@ public final class SessionsAtRiskCounter {
   /** Returns the highest recent number, so that a client that changes members is not missed. */
   public Probed<Integer> count(String namespace, String pod) {
     long now = nanoTime.getAsLong();
-    cache.values().removeIf(entry -> now - entry.readAt() >= CACHE_TTL.toNanos());
+    cache.values().removeIf(entry -> now - entry.readAt() >= FIRST_COUNT_TIMEOUT.toNanos());
     String name = namespace + "/" + pod;
     var cached = cache.get(name);
-    if (cached != null) {
+    if (cached != null && now - cached.readAt() < CACHE_TTL.toNanos()) {
       return cached.sessions();
     }
     var sessions = logs.recent(namespace, pod).flatMap(SessionsAtRiskCounter::parseLog);
-    cache.put(name, new CacheEntry(now, sessions));
+    boolean isStillWaiting = cached != null && sessions.equals(TlsFacts.NOT_COUNTED_YET);
+    long waitingSince = isStillWaiting ? cached.waitingSince() : now;
+    if (now - waitingSince >= FIRST_COUNT_TIMEOUT.toNanos()) {
+      sessions = NEVER_COUNTED;
+    }
+    cache.put(name, new CacheEntry(now, waitingSince, sessions));
     return sessions;
   }
 

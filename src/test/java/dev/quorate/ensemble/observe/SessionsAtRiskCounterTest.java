@@ -3,6 +3,8 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.TlsFacts;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -63,5 +65,21 @@ class SessionsAtRiskCounterTest {
     assertThat(counter.count("default", "zk-1")).isEqualTo(Probed.known(0));
     time.addAndGet(1);
     assertThat(counter.count("default", "zk-0")).isEqualTo(Probed.known(2));
+  }
+
+  /** A member that runs Java 8 never logs a count. */
+  @Test
+  void waitForTheFirstCountEndsAfterThreeMinutes() {
+    var counter = new SessionsAtRiskCounter((_, _) -> Probed.known("INFO quiet\n"), time::get);
+    for (int minute = 0; minute < 3; minute++) {
+      assertThat(counter.count("default", "zk-0")).isEqualTo(TlsFacts.NOT_COUNTED_YET);
+      time.addAndGet(Duration.ofMinutes(1).toNanos());
+    }
+    assertThat(counter.count("default", "zk-0")).asString().contains("Java 11");
+
+    time.addAndGet(Duration.ofHours(1).toNanos());
+    assertThat(counter.count("default", "zk-0"))
+        .as("the first count for a later change")
+        .isEqualTo(TlsFacts.NOT_COUNTED_YET);
   }
 }

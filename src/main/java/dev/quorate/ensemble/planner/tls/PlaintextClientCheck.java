@@ -90,6 +90,6 @@ public final class PlaintextClientCheck {
                 Reason.SWITCHING_TLS,
                 input.podName(entry.getKey()),
                 "waiting for the member to count the clients without a certificate, which can take"
-                    + " two minutes; if it takes longer, check that the image has Java 11 or newer"));
+                    + " two minutes"));
   }
 }
