@@ -296,4 +296,15 @@ class ClusterCheckupTest {
     assertThat(DoctorReport.of(ClusterCheckup.of(cluster.facts(), HEALTHY_OPERATOR)).problems())
         .hasSize(6);
   }
+
+  @Test
+  void memoryAdviceSufficesForAllMembers() {
+    var problem =
+        "{rule: HeapFilling, level: Warning, member: %s, message: 'recommended memory: %dGi'}";
+    var cluster = ClusterFactsFixture.of("ready").healthy();
+    cluster.withProblem(problem.formatted("zk-0", 2));
+    cluster.withProblem(problem.formatted("zk-1", 8));
+
+    assertThat(doctor(cluster)).contains("(zk-0, zk-1)", "memory: 8Gi").doesNotContain("2Gi");
+  }
 }

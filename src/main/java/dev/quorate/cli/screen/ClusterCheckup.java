@@ -10,9 +10,11 @@ import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
+import dev.quorate.ensemble.diagnosis.rule.HeapForecast;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,13 +88,19 @@ public record ClusterCheckup(
     return problems.stream().filter(p -> occurrencesOf(p).getFirst().equals(p)).toList();
   }
 
+  /** Members can differ in their heap, so the advice that suffices for all of them comes first. */
   private List<ProblemStatus> occurrencesOf(ProblemStatus problem) {
     if (!DiagnosticRules.isAboutReplicatedData(problem.rule())) {
       return List.of(problem);
     }
     return problems.stream()
         .filter(p -> problem.rule().equals(p.rule()) && Objects.equals(problem.level(), p.level()))
+        .sorted(Comparator.comparingLong(ClusterCheckup::recommendedHeap).reversed())
         .toList();
+  }
+
+  private static long recommendedHeap(ProblemStatus problem) {
+    return HeapForecast.recommendedHeapMebibytes(String.valueOf(problem.message()));
   }
 
   /** Returns the problems that no other listed problem causes, in their original order. */
