@@ -67,6 +67,15 @@ spec:
         )
       record: "quorate:commits_stalled"
     - expr: |-
+        quorate:known_ensemble
+        and on (namespace, ensemble) sum by (namespace, ensemble) (label_replace(
+          changes(proposal_count[90s]) or changes(proposal_count_total[90s]),
+          "ensemble", "$1", "pod", "(.+)-[0-9]+")) > 1
+        unless on (namespace, ensemble) label_replace(
+          (changes(commit_count[90s]) or changes(commit_count_total[90s])) > 0,
+          "ensemble", "$1", "pod", "(.+)-[0-9]+")
+      record: "quorate:proposals_fail"
+    - expr: |-
         quorate:reported_outage
         or (last_over_time(quorate:reported_outage[5m]) and quorate:known_ensemble unless quorate:has_leader)
       record: "quorate:last_reported_outage"
@@ -77,6 +86,7 @@ spec:
             unless quorate:has_leader unless quorate:reported_outage == 0
           or quorate:known_ensemble and last_over_time(quorate:commits_stalled[1h]) == 1
             and on (namespace, ensemble) quorate:needs_leader == 1
+          or quorate:proposals_fail and on (namespace, ensemble) quorate:needs_leader == 1
         )
       record: "quorate:writes_fail"
     - alert: "ZookeeperNoQuorum"

@@ -79,6 +79,18 @@
         "ensemble", "$1", "pod", "(.+)-[0-9]+"))
     )
 
+# Leaders keep proposing writes, and commit none. If the followers' disks are too slow for syncLimit, each leadership ends
+# before the previous rule counts it as stalled.
+- record: quorate:proposals_fail
+  expr: |-
+    quorate:known_ensemble
+    and on (namespace, ensemble) sum by (namespace, ensemble) (label_replace(
+      changes(proposal_count[90s]) or changes(proposal_count_total[90s]),
+      "ensemble", "$1", "pod", "(.+)-[0-9]+")) > 1
+    unless on (namespace, ensemble) label_replace(
+      (changes(commit_count[90s]) or changes(commit_count_total[90s])) > 0,
+      "ensemble", "$1", "pod", "(.+)-[0-9]+")
+
 # The operator's last report holds for five minutes, unless the members show that the outage is over.
 - record: quorate:last_reported_outage
   expr: |-
@@ -93,4 +105,5 @@
         unless quorate:has_leader unless quorate:reported_outage == 0
       or quorate:known_ensemble and last_over_time(quorate:commits_stalled[1h]) == 1
         and on (namespace, ensemble) quorate:needs_leader == 1
+      or quorate:proposals_fail and on (namespace, ensemble) quorate:needs_leader == 1
     )

@@ -225,6 +225,20 @@ tests:
       - {eval_time: 6m, alertname: ZookeeperNoQuorum, exp_alerts: *NoQuorum}
       - {eval_time: 8m, alertname: ZookeeperNoQuorum, exp_alerts: *NoQuorum}
 
+  - name: each new leader loses its followers before it commits
+    interval: 15s
+    input_series:
+      - {series: 'quorate_cluster_ready{namespace="orders",ensemble="zk",cluster="zk",pod="quorate-0"}', values: "1x40"}
+      - {series: 'up{namespace="orders",pod="zk-0"}', values: "1x40"}
+      - series: 'leader_uptime{namespace="orders",pod="zk-0"}'
+        values: "60000+15000x3 8000 stale 8000 stale 8000 stale 8000 stale 8000 stale 8000 stale 8000+15000x24"
+      - {series: 'proposal_count{namespace="orders",pod="zk-0"}', values: "1+1x3 5 5 6 6 7 7 8 8 9 9 10x26"}
+      - {series: 'commit_count{namespace="orders",pod="zk-0"}', values: "1+1x3 4x36"}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: ZookeeperNoQuorum, exp_alerts: *NoQuorum}
+      - {eval_time: 225s, alertname: ZookeeperNoQuorum, exp_alerts: *NoQuorum}
+      - {eval_time: 5m, alertname: ZookeeperNoQuorum, exp_alerts: []}
+
   - name: a different member takes over from a stalled leader
     interval: 15s
     input_series:
