@@ -44,10 +44,11 @@ isolated_java() {
 }
 
 # Fills the current folder. The file cli.aot appears last, when the cache is complete and has worked once.
+# The argument is the process ID of the user's command.
 create_cache() {
   # The user's command goes first, unless it runs for long.
   seconds=0
-  while [ $((seconds += 1)) -le 30 ] && kill -0 $$ 2>/dev/null; do
+  while [ $((seconds += 1)) -le 30 ] && kill -0 "$1" 2>/dev/null; do
     sleep 1
   done
   # Cached adapters would crash on a different CPU, as with a shared home directory (JDK-8388703).
@@ -60,6 +61,18 @@ create_cache() {
   rm -f $$.p12 $$.conf $$.aot $$.sh
 }
 
+# Runs create_cache without the descriptors above 9, which only Bash can close. With -p, Bash reads no BASH_ENV.
+# shellcheck disable=SC2016
+create_cache_in_bash() {
+  export home java_home options key
+  exec bash -pc '
+    for descriptor in /dev/fd/*; do
+      case ${descriptor##*/} in [0-9][0-9]*) eval "exec ${descriptor##*/}>&-" ;; esac
+    done
+    . "$home/libexec/aot-cache.sh"
+    create_cache "$1"' "$home/bin/quorate" "$1"
+}
+
 # The new folder is the lock. If an attempt has failed or was killed, the next one follows an hour later.
 start_creation() {
   find "$key" -prune -mmin +60 -exec rm -rf {} +
@@ -68,11 +81,15 @@ start_creation() {
   # shellcheck disable=SC2012
   ls -dt [0-9]* | sed '/[^0-9]/d' | sed 1,3d | xargs rm -rf
   cd "$key" || return
-  # An inherited pipe would make its reader wait for this job.
+  # This job would keep an inherited pipe open, or an inherited lock held.
   (
     exec </dev/null >log 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
     trap '' HUP
-    create_cache
+    if command -v bash >/dev/null; then
+      create_cache_in_bash $$
+    else
+      create_cache $$
+    fi
   ) &
 }
 

@@ -27,14 +27,17 @@ import java.util.Map;
  * the user's kubeconfig nor the environment.
  */
 public final class TrainingRun {
+  /** The training has the lowest priority, so its requests are slow on a busy machine. */
+  private static final String LONG_TIMEOUT = " --request-timeout 10m";
+
   private static final List<String> COMMANDS =
       List.of(
           "--help",
           "generate-completion",
-          "status",
-          "status zk -n default",
-          "status zk -o json",
-          "doctor zk");
+          "status" + LONG_TIMEOUT,
+          "status zk -n default" + LONG_TIMEOUT,
+          "status zk -o json" + LONG_TIMEOUT,
+          "doctor zk" + LONG_TIMEOUT);
 
   private TrainingRun() {}
 
@@ -58,8 +61,10 @@ public final class TrainingRun {
     try (var server = new TrainingApiServer(SSLUtils.sslContext(tls), Main.CLOCK)) {
       Files.writeString(kubeconfig, kubeconfig(server.url(), certificate, key));
       for (var command : COMMANDS) {
-        if (Main.run(Map.of("KUBECONFIG", kubeconfig.toString()), command.split(" ", -1))
-            != ExitCode.OK) {
+        int code = Main.run(Map.of("KUBECONFIG", kubeconfig.toString()), command.split(" ", -1));
+        // If the Lease arrives late, doctor reports that no operator is active.
+        boolean hasFoundProblems = command.startsWith("doctor") && code == ExitCode.PROBLEMS;
+        if (code != ExitCode.OK && !hasFoundProblems) {
           throw new IllegalStateException("the training command failed: " + command);
         }
       }

@@ -61,9 +61,9 @@ final class InstalledCli {
   Process start(String arguments) throws IOException {
     var builder =
         new ProcessBuilder(
-            "sh",
+            "bash",
             "-c",
-            "{ \"$0\" $1 3>&1; echo \"exit $?\"; } 2>&1 | cat",
+            "{ \"$0\" $1 3>&1 200>&1; echo \"exit $?\"; } 2>&1 | cat",
             launcher.toString(),
             arguments);
     builder.environment().clear();
