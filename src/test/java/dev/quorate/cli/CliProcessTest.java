@@ -3,6 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.command.ExitCode;
+import io.netty.util.internal.logging.InternalLoggerFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,7 +17,22 @@ import org.junit.jupiter.api.Test;
 class CliProcessTest {
   private record ProcessResult(int exitCode, String output) {}
 
+  /** Logs as Netty does when a TLS connection fails. */
+  static final class NettyWarning {
+    private NettyWarning() {}
+
+    public static void main(String[] args) {
+      Main.configureLibraries();
+      InternalLoggerFactory.getInstance("channel").warn("Failed to initialize a channel");
+    }
+  }
+
   private static ProcessResult run(String... arguments) throws IOException, InterruptedException {
+    return run(Main.class, arguments);
+  }
+
+  private static ProcessResult run(Class<?> mainClass, String... arguments)
+      throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -24,7 +40,7 @@ class CliProcessTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName()));
+                mainClass.getName()));
     command.addAll(List.of(arguments));
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("KUBECONFIG", "/nowhere/kubeconfig");
@@ -57,5 +73,10 @@ class CliProcessTest {
     assertThat(result.output())
         .contains("KUBECONFIG is /nowhere/kubeconfig, but no such file exists", "--kubeconfig");
     assertThat(result.exitCode()).isEqualTo(ExitCode.ERROR);
+  }
+
+  @Test
+  void librariesPrintNoWarnings() throws Exception {
+    assertThat(run(NettyWarning.class)).isEqualTo(new ProcessResult(0, ""));
   }
 }
