@@ -120,7 +120,8 @@ class S3StorageTest {
             store.put("large", file);
             return null;
           });
-      Thread.ofVirtual().start(upload);
+      // As in the product. On a virtual thread, an interrupt alone would close the socket.
+      Thread.ofPlatform().daemon().start(upload);
 
       await().untilAsserted(() -> assertThat(attempts).hasSizeGreaterThan(1));
       upload.cancel(true);
