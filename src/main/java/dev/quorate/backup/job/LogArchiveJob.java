@@ -245,8 +245,8 @@ public record LogArchiveJob(
       var received = peer.lastReceivedZxid();
       // The members may never come back, so the last transactions must not wait for a leader.
       boolean isStored =
-          received.isPresent()
-              && upload(received.getAsLong(), Instant.EPOCH, uploader, store).orElse(false);
+          received.isEmpty()
+              || upload(received.getAsLong(), Instant.EPOCH, uploader, store).orElse(false);
       progress.recordBlocker(
           "there is no connection to a leader whose transactions continue the archive");
       return isStored ? ArchiveBacklog.EMPTY : ArchiveBacklog.POSSIBLE;

@@ -162,8 +162,15 @@ class LogArchiveJobIT {
   private long lastArchivedZxid() throws IOException {
     try (var store = BackupStorageFactory.open(storageLocation(folder))) {
       var backup = new BackupRepository(store, Optional.empty(), folder).list().getFirst();
-      var log = new TransactionLogArchive(store, backup.logArchiveName(), Optional.empty(), folder);
-      return TransactionLogArchive.lastReachableZxid(log.listSegments(), backup.zxid());
+      return TransactionLogArchive.lastReachableZxid(segments(), backup.zxid());
+    }
+  }
+
+  private List<TransactionLogArchive.Segment> segments() throws IOException {
+    try (var store = BackupStorageFactory.open(storageLocation(folder))) {
+      var backup = new BackupRepository(store, Optional.empty(), folder).list().getFirst();
+      return new TransactionLogArchive(store, backup.logArchiveName(), Optional.empty(), folder)
+          .listSegments();
     }
   }
 
@@ -194,12 +201,33 @@ class LogArchiveJobIT {
     long last = followWrites(Duration.ofSeconds(10));
     ensemble.server(1).kill();
 
+    awaitEmptyBacklog();
+    assertThat(lastArchivedZxid()).isEqualTo(last);
+  }
+
+  @Test
+  void podThatNeverReachesALeaderHasNoBacklog() throws Exception {
+    followWrites(Duration.ofSeconds(1));
+    Eventually.holds(
+        "the archive is recent enough to be resumed",
+        () -> {
+          client.setData().forPath("/");
+          return segments().stream().anyMatch(part -> part.completeUntil().isAfter(Instant.EPOCH));
+        });
+    pod.destroyForcibly().waitFor();
+    ensemble.server(1).kill();
+
+    pod = startPod(List.of(ensemble.server(1).host()), folder, Duration.ofSeconds(1));
+
+    awaitEmptyBacklog();
+  }
+
+  private void awaitEmptyBacklog() {
     Eventually.holds(
         "the pod reports that it has stored everything",
         () ->
             ArchiveBacklog.fromLog(Files.readAllLines(folder.resolve("pod.log")))
                 == ArchiveBacklog.EMPTY);
-    assertThat(lastArchivedZxid()).isEqualTo(last);
   }
 
   @Test
