@@ -28,6 +28,7 @@ enter_cache_folder() {
 # Prints a name for these installations of the CLI and Java. Unpacking an archive restores the modification times, so the name
 # also depends on the times of the last status changes, which no program can set. The second stat command is for macOS.
 cache_key() {
+  LC_ALL=C # Bash would sort the files by the user's locale, and other shells do not. This function runs in a subshell.
   set -- "$home/bin/quorate" "$home"/lib/*.jar "$java_home/release" "$java_home/lib/modules" "$java_home"/lib/server/libjvm.*
   files=$(TZ=UTC0 stat -L -c '%n %i %s %y %z' "$@" || stat -L -f '%N %i %z %Fm %Fc' "$@") || return
   checksum=$(printf '%s' "$files" | cksum) && echo "${checksum%% *}"
