@@ -3,6 +3,7 @@
 import contextlib
 import io
 import shutil
+import signal
 import tempfile
 import unittest
 from pathlib import Path
@@ -128,6 +129,8 @@ class RunnerTest(RepositoryTest):
         self.assertEqual(self.records.last_pass("roll"), "never")
 
     def test_an_interrupted_run_cleans_up_and_resumes_at_the_next_class(self) -> None:
+        # A script that starts these tests in the background makes them ignore SIGINT.
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         self.write("target/BIT", "trap 'touch target/cleaned' EXIT; sleep 60 & kill -INT $PPID; wait")
         with self.assertRaises(KeyboardInterrupt):
             self.calls()
