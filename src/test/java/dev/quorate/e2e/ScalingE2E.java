@@ -74,8 +74,33 @@ class ScalingE2E extends NodeTestBase {
     awaitPods(3);
   }
 
+  /** The pods of zk-5 and zk-6 hold the quota, and Kubernetes rejects the pod of zk-4. */
   @Test
   @Order(3)
+  void smallerScaleUpFinishesUnderAFullQuota() {
+    scale(7);
+    await("the last queued pod", () -> kubectl("get", "pods").contains("zk-6"));
+    zk.patchSpec("{\"paused\":true}");
+    await(() -> assertThat(zk.condition("Paused")).startsWith("True"));
+    kubectl("create", "quota", "five", "--hard=pods=5");
+    try {
+      kubectl("delete", "pod", "zk-4");
+
+      zk.patchSpec("{\"paused\":false,\"replicas\":5}");
+
+      zk.awaitReady();
+      awaitPods(5);
+      assertThat(kubectl("get", "events")).contains("zk-5 has not joined, and is no longer needed");
+    } finally {
+      kubectl("delete", "quota", "five");
+    }
+    scale(3);
+    zk.awaitReady();
+    awaitPods(3);
+  }
+
+  @Test
+  @Order(4)
   void followerThatLosesPodAndPvcIsRepaired(TestReporter reporter) {
     var victim = zk.followers().getFirst();
     var oldUid = pvcUid(victim);
@@ -107,7 +132,7 @@ class ScalingE2E extends NodeTestBase {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void replacedFollowerVotesOnNewVolume(TestReporter reporter) {
     var victim = zk.followers().getFirst();
     var oldUid = pvcUid(victim);
@@ -123,7 +148,7 @@ class ScalingE2E extends NodeTestBase {
 
   /** The container keeps restarting until the operator detects the cause. */
   @Test
-  @Order(5)
+  @Order(6)
   void followerWithCorruptDataSetsItAsideAndVotesAgain(TestReporter reporter) {
     var victim = zk.followers().getFirst();
     var volume = pvcUid(victim);
@@ -145,7 +170,7 @@ class ScalingE2E extends NodeTestBase {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void scalingToEvenNumberIsRejected() {
     var rejected = cluster.tryKubectl("", "-n", NAMESPACE, "scale", "zkc/zk", "--replicas=4");
     assertThat(rejected.exitCode()).isNotZero();
@@ -153,7 +178,7 @@ class ScalingE2E extends NodeTestBase {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void noAcknowledgedWriteAndNoSessionWasLost(TestReporter reporter) throws Exception {
     var result = load.assertGuaranteesKept(reporter);
     assertThat(result.acknowledged()).isGreaterThan(100);
