@@ -46,7 +46,7 @@ public final class Main {
     System.setProperty(
         LoggerFactory.PROVIDER_PROPERTY_KEY, NOP_FallbackServiceProvider.class.getName());
     System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN");
-    // Netty then uses java.util.logging, which has no handlers if this class configures none.
+    // Netty falls back to java.util.logging. A config class that does nothing keeps that silent.
     System.setProperty("java.util.logging.config.class", Object.class.getName());
   }
 

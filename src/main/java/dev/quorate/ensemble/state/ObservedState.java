@@ -306,7 +306,7 @@ public record ObservedState(
     return knownMembership().map(RecordedMembership::memberRecords).orElse(MemberRecords.NONE);
   }
 
-  /** Whether the member's turn to join has not come. Its pod may be on its way out, or gone. */
+  /** Whether the member's turn to join has not come. Its pod may be terminating or deleted. */
   public boolean isQueued(MemberId id) {
     return memberRecords().joinQueue().waitingPods().containsKey(id)
         && member(id).server().ifKnown().isEmpty();
