@@ -6,6 +6,7 @@ import dev.quorate.simulation.SimState.Option;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,16 @@ class HeldChangeSimulationTest {
     for (long seed = FIRST_SEED; seed <= FIRST_SEED + SCHEDULES; seed++) {
       assertThat(new RandomSchedule(seed, simOperator).runWithHeldChange(hold)).isEmpty();
     }
+  }
+
+  /**
+   * In these schedules, a voter has left, and the quorum is lost before the operator records that.
+   * The member that has left seems to complete a majority that finds no leader.
+   */
+  @ParameterizedTest
+  @CsvSource({"126, AWAITS_APPROVAL", "408, ROLLOUT_PAUSED"})
+  void outageDuringAScaleDownDoesNotReleaseTheChange(int seed, Option hold) {
+    assertThat(new RandomSchedule(seed, simOperator).runWithHeldChange(hold)).isEmpty();
   }
 
   @ParameterizedTest

@@ -225,12 +225,17 @@ class TemplateHoldTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REJECTED_DRY_RUN")
   void correctedSpecReachesAnEnsembleWithoutALeader(Hold hold) {
-    var states = running(3).electing();
-    for (int id = 1; id <= 3; id++) {
-      states.change(id, m -> m.unreadySince = Optional.of(NOW.minusSeconds(90)));
-    }
+    assertReleased(hold.plan(changed(3), allDownFor(90, running(3).electing())));
+  }
 
-    assertReleased(hold.plan(changed(3), states));
+  /** The third voter may have left just before the outage, so that the second has no majority. */
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REJECTED_DRY_RUN")
+  void ensembleWithoutALeaderWaitsForAReturningVoterUntilTheDeadline(Hold hold) {
+    assertHeld(hold.plan(changed(1), allDownFor(90, running(3).electing().creating(1))));
+
+    var states = allDownFor(1000, running(3).electing().creating(1));
+    assertReleased(hold.plan(changed(1), downFor(90, states)));
   }
 
   @Test
@@ -295,6 +300,13 @@ class TemplateHoldTest {
 
   private static ObservedStates downFor(int seconds, ObservedStates states) {
     return states.change(1, m -> m.unreadySince = Optional.of(NOW.minusSeconds(seconds)));
+  }
+
+  private static ObservedStates allDownFor(int seconds, ObservedStates states) {
+    for (int id = 1; id <= 3; id++) {
+      states.change(id, m -> m.unreadySince = Optional.of(NOW.minusSeconds(seconds)));
+    }
+    return states;
   }
 
   private static ObservedStates warned(ObservedStates states, String reason, String message) {

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner.quorum;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  *       I2).
  *   <li>Every member with the new template is running, so a template that does not start costs only
  *       one member.
+ *   <li>While a voter is down, a change that is held back waits until the progress deadline (I17).
  *   <li>A member with no PVC or a terminating one keeps its pod, because it would lose its data.
  * </ul>
  */
@@ -41,6 +43,7 @@ final class LeaderlessRestart {
         ? voters.reversed().stream()
             .filter(member -> !input.runsDesiredRevision(member) && member.isElecting())
             .filter(member -> member.pvc().isPresent() && !member.losesPvcWithPod())
+            .filter(member -> !waitsForReturningVoter(input, member))
             .findFirst()
             .map(member -> restart(input, member))
         : Optional.empty();
@@ -58,6 +61,15 @@ final class LeaderlessRestart {
         && possibleVoters(input)
             .filter(input::runsDesiredRevision)
             .allMatch(ObservedMember::isElecting);
+  }
+
+  /**
+   * A reconfiguration may have committed just before the outage, so a majority of the recorded
+   * voters need not be a quorum. A voter that is down can then be the only cause of the outage.
+   */
+  private static boolean waitsForReturningVoter(PlanInput input, ObservedMember member) {
+    return !possibleVoters(input).allMatch(ObservedMember::isElecting)
+        && PendingTemplate.protects(input, member.id());
   }
 
   /** A member that is recorded as joining may have got its vote just before the leader was lost. */
