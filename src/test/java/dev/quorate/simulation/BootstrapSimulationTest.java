@@ -58,6 +58,15 @@ class BootstrapSimulationTest {
     assertThat(new RandomSchedule(seed, new SimOperator(Set.of())).runNew()).isEmpty();
   }
 
+  /**
+   * In this schedule, an ensemble is recreated with more voters on a PVC that has lost its record.
+   * {@code spec.replicas} is lowered again before any pod has reported its volume.
+   */
+  @Test
+  void unreportedDataSurvivesAReductionOfTheInitialVoters() {
+    assertThat(new RandomSchedule(4300, new SimOperator(Set.of())).runNew()).isEmpty();
+  }
+
   @Test
   void votingWithoutADatabaseLosesAWrite() {
     var written = ZabModel.commitWrite(SimState.serving(3, 3), MemberBitSet.first(2));

@@ -55,7 +55,8 @@ enum Invariant {
 
     private boolean hasVoterWithoutPod(SimState simState) {
       return simState.replicas().isPresent()
-          && simState.replicas().get() < simState.committed().voters().requiredReplicas();
+          && simState.replicas().get() < simState.committed().voters().requiredReplicas()
+          && !isBootstrapRestarting(simState);
     }
   },
   /** Before pods are removed, a write has committed without their members (I5). */
@@ -65,7 +66,8 @@ enum Invariant {
       return before.replicas().isPresent()
           && after.replicas().isPresent()
           && after.replicas().get() < before.replicas().get()
-          && after.history() <= after.committed().transactionIndex();
+          && after.history() <= after.committed().transactionIndex()
+          && !isBootstrapRestarting(after);
     }
   },
   /** One member joins or leaves at a time (I3). */
@@ -273,6 +275,12 @@ enum Invariant {
   }
 
   abstract boolean isViolated(SimState before, SimState after, Actor actor);
+
+  /** The operator briefly removes all pods to reduce the initial voters, while no server runs. */
+  private static boolean isBootstrapRestarting(SimState state) {
+    return state.statefulSet().filter(set -> set.bootstrap() && set.replicas() == 0).isPresent()
+        && state.members().stream().allMatch(member -> member.mode() == Mode.DOWN);
+  }
 
   /** Such an ensemble forms again with the voters of the spec, so its old membership is void. */
   private static boolean hasLostAllEphemeralData(SimState state) {
