@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IssuersAndClientsApiServerIT {
-  private static final List<String> USERS = List.of("orders", "reports");
+  private static final String CERTIFICATE_USER = "orders";
+  private static final List<String> USERS = List.of(CERTIFICATE_USER, "reports");
   private static final List<String> ISSUERS_WITH_PASSWORD_TEST =
       List.of("the operator", "namesake");
 
@@ -166,6 +167,8 @@ class IssuersAndClientsApiServerIT {
             .filter(data::containsKey)
             .forEach(key -> assertThat(data).containsEntry(key, secret("zk-client-tls").get(key)));
       }
+      // A password user gets a trust store only when it needs one.
+      assertThat(secret(CERTIFICATE_USER + "-zookeeper")).containsKey(ResourceKeys.TRUST_STORE);
       assertThat(blockers()).doesNotContain("Certificate", "RootMissing");
     });
   }
@@ -175,7 +178,8 @@ class IssuersAndClientsApiServerIT {
     var softly = new SoftAssertions();
     // A password user trusts the same CAs. The trust material is tested in both forms, as PEM and
     // as a trust store.
-    for (var user : ISSUERS_WITH_PASSWORD_TEST.contains(issuer) ? USERS : USERS.subList(0, 1)) {
+    for (var user :
+        ISSUERS_WITH_PASSWORD_TEST.contains(issuer) ? USERS : List.of(CERTIFICATE_USER)) {
       var printed =
           clients.readWithAllClients(secret(user + "-zookeeper"), address(), "/default/" + user);
       printed.forEach((client, text) ->
