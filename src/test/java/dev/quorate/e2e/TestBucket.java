@@ -76,6 +76,15 @@ final class TestBucket implements AutoCloseable {
     return store.address();
   }
 
+  /** Makes uploads fail until {@link #resumeServer}. */
+  void stopServer() {
+    store.close();
+  }
+
+  void resumeServer() {
+    store.resume();
+  }
+
   /** Copies the files to a different path of the bucket, as a replication would. */
   void copyTo(String path) throws IOException {
     var target = Files.createDirectories(store.bucketFolder("backups").resolve(path));
