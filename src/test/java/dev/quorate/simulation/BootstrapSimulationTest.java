@@ -59,12 +59,20 @@ class BootstrapSimulationTest {
   }
 
   /**
-   * In this schedule, an ensemble is recreated with more voters on a PVC that has lost its record.
-   * {@code spec.replicas} is lowered again before any pod has reported its volume.
+   * In these schedules, the operator stops the pods because {@code spec.replicas} was lowered. It
+   * does not know that a PVC without a record has data, or that it has just allowed the bootstrap.
    */
-  @Test
-  void unreportedDataSurvivesAReductionOfTheInitialVoters() {
-    assertThat(new RandomSchedule(4300, new SimOperator(Set.of())).runNew()).isEmpty();
+  @ParameterizedTest
+  @ValueSource(ints = {4300, 17806})
+  void unseenDataSurvivesAReductionOfTheInitialVoters(int seed) {
+    assertThat(new RandomSchedule(seed, new SimOperator(Set.of())).runNew()).isEmpty();
+  }
+
+  /** In these schedules, the membership ConfigMap is lost while the pods are still stopping. */
+  @ParameterizedTest
+  @ValueSource(ints = {5167, 17331})
+  void initialVotersChangeOnlyAfterAllPodsHaveStopped(int seed) {
+    assertThat(new RandomSchedule(seed, new SimOperator(Set.of())).runNew()).isEmpty();
   }
 
   @Test

@@ -55,8 +55,7 @@ enum Invariant {
 
     private boolean hasVoterWithoutPod(SimState simState) {
       return simState.replicas().isPresent()
-          && simState.replicas().get() < simState.committed().voters().requiredReplicas()
-          && !isBootstrapRestarting(simState);
+          && simState.replicas().get() < simState.committed().voters().requiredReplicas();
     }
   },
   /** Before pods are removed, a write has committed without their members (I5). */
@@ -66,8 +65,7 @@ enum Invariant {
       return before.replicas().isPresent()
           && after.replicas().isPresent()
           && after.replicas().get() < before.replicas().get()
-          && after.history() <= after.committed().transactionIndex()
-          && !isBootstrapRestarting(after);
+          && after.history() <= after.committed().transactionIndex();
     }
   },
   /** One member joins or leaves at a time (I3). */
@@ -276,10 +274,12 @@ enum Invariant {
 
   abstract boolean isViolated(SimState before, SimState after, Actor actor);
 
-  /** The operator briefly removes all pods to reduce the initial voters, while no server runs. */
+  /**
+   * The operator briefly removes all pods to reduce the initial voters, before any client writes.
+   */
   private static boolean isBootstrapRestarting(SimState state) {
     return state.statefulSet().filter(set -> set.bootstrap() && set.replicas() == 0).isPresent()
-        && state.members().stream().allMatch(member -> member.mode() == Mode.DOWN);
+        && !state.clientsAdmitted();
   }
 
   /** Such an ensemble forms again with the voters of the spec, so its old membership is void. */
@@ -288,7 +288,7 @@ enum Invariant {
         && state.members().stream().noneMatch(m -> m.disk().hasServed());
   }
 
-  /** These invariants also hold while the user has the members stopped, or no data is left. */
+  /** These invariants also hold while the members are stopped on purpose, or no data is left. */
   private boolean holdsDuringOutage() {
     return switch (this) {
       case NOTHING_LOST,
@@ -308,7 +308,10 @@ enum Invariant {
 
   static Optional<Invariant> findViolated(
       SimState before, SimState after, Actor actor, Set<Invariant> invariants) {
-    boolean isOutage = before.lineage().isOutageWanted() || hasLostAllEphemeralData(before);
+    boolean isOutage =
+        before.lineage().isOutageWanted()
+            || hasLostAllEphemeralData(before)
+            || isBootstrapRestarting(after);
     for (Invariant invariant : invariants) {
       boolean applies = !isOutage || invariant.holdsDuringOutage();
       if (applies && invariant.isViolated(before, after, actor)) {

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
+import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
@@ -196,10 +196,22 @@ public final class TopologyResolver {
     if (bootstrapVoters.isPresent()) {
       return bootstrapVoters.get();
     }
-    int replicas = state.statefulSet(Role.VOTER).map(StatefulSetFacts::replicas).orElse(0);
-    return formationState.isFormed() || replicas == 0
-        ? ensemble.voterIds()
-        : new TreeSet<>(state.numbering().idsOfOrdinalRange(Role.VOTER, 0, replicas));
+    if (formationState.isFormed() || state.statefulSet(Role.VOTER).isEmpty()) {
+      return ensemble.voterIds();
+    }
+    int replicas = state.replicas(Role.VOTER);
+    int size = replicas > 0 ? replicas : Math.max(ensemble.voters(), replicasBeforeStop(state));
+    return new TreeSet<>(state.numbering().idsOfOrdinalRange(Role.VOTER, 0, size));
+  }
+
+  /** Pods that {@link InitialVoters} is stopping may still start with the lost list. */
+  private static int replicasBeforeStop(ObservedState state) {
+    var withPods =
+        state.members().values().stream()
+            .filter(member -> member.pod().isPresent())
+            .map(ObservedMember::id)
+            .toList();
+    return state.numbering().requiredReplicas(Role.VOTER, withPods);
   }
 
   private static Optional<SortedSet<MemberId>> findBootstrapVoters(ObservedState state) {
