@@ -78,6 +78,12 @@ class AllFeaturesSimulationTest {
     }
   }
 
+  /** In this schedule, the data is lost during a recovery, and {@code spec.replicas} is lowered. */
+  @Test
+  void ephemeralEnsembleFormsAgainDespiteARecoveryRequest() {
+    assertThat(RandomSchedule.runAllFeatures(4716, simOperator)).isEmpty();
+  }
+
   @Test
   void majorityServesAndTheStatusNamesAVoterThatStaysBroken() {
     for (long seed = FIRST_SEED; seed <= FIRST_SEED + SCHEDULES / 10; seed++) {

@@ -38,6 +38,13 @@ final class NewHistoryProgress {
                 .orElseGet(() -> !state.quorum().isAvailable()));
   }
 
+  /** Whether the members must stay stopped. A recovery of ephemeral data stops no pod. */
+  static boolean keepsMembersStopped(Ensemble ensemble, ObservedState state) {
+    return findReadyToStart(ensemble, state)
+        .filter(request -> request.backup().isPresent() || !ensemble.hasEphemeralStorage())
+        .isPresent();
+  }
+
   static boolean hasStarted(NewHistoryRequest request, ObservedState state) {
     return state.history().filter(request.marker()::equals).isPresent();
   }

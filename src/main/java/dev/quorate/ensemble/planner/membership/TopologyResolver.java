@@ -257,8 +257,7 @@ public final class TopologyResolver {
       Role role, List<ServerLine> servers, Ensemble ensemble, ObservedState state) {
     int liveReplicas = state.replicas(role);
     // Do not recreate members that were stopped on purpose.
-    return ensemble.requests().stopped()
-            || NewHistoryProgress.findReadyToStart(ensemble, state).isPresent()
+    return ensemble.requests().stopped() || NewHistoryProgress.keepsMembersStopped(ensemble, state)
         ? liveReplicas
         : Math.max(
             state.numbering().requiredReplicas(role, managedIds(servers, ensemble)), liveReplicas);
