@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.application.connection.UserConnectionDetails;
 import dev.quorate.application.revocation.RevocationStore;
 import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.sasl.PublishedSecret;
@@ -9,11 +10,16 @@ import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.sasl.SaslUserSpec;
 import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.ensemble.certificate.CertificateReader;
+import dev.quorate.ensemble.certificate.LockoutCheck;
+import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SecretData;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -24,10 +30,12 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +47,11 @@ import java.util.function.Supplier;
  * the ACLs when the first pod reads it.
  */
 final class UserSecretWriter {
+  private static final String NO_CHROOT_MESSAGE =
+      "the Secret contains the credentials and ZOOKEEPER_HOSTS; connectString, ZOOKEEPER"
+          + " and client.properties need a chroot path, so create a ZookeeperZnode with this user"
+          + " as spec.owner to get them";
+
   private static final ConditionValue REVOKING =
       ConditionValue.ofFalse(
           Reason.REVOKING,
@@ -59,7 +72,6 @@ final class UserSecretWriter {
 
   private final KubernetesClient client;
   private final UserZnodeIndex index;
-  private final UserSecretContent content;
   private final SaslLogins saslLogins;
   private final Supplier<String> passwordGenerator;
   private final InstantSource clock;
@@ -99,7 +111,6 @@ final class UserSecretWriter {
       InstantSource clock) {
     this.client = client;
     this.index = index;
-    this.content = new UserSecretContent(client, index);
     this.saslLogins = saslLogins;
     this.passwordGenerator = passwordGenerator;
     this.clock = clock;
@@ -213,11 +224,11 @@ final class UserSecretWriter {
       revocation = revocation.complete();
       events.add(REVOKED);
     }
-    var data = content.data(user, data(existing), ensemble, credentials);
+    var data = secretData(user, existing, ensemble, credentials);
     var annotations = new TreeMap<>(credentials.annotations());
     annotations.putAll(revocation.toAnnotations());
     write(user, existing, data, annotations);
-    var ready = revocation.isRunning() ? REVOKING : content.readyCondition(credentials, user, data);
+    var ready = revocation.isRunning() ? REVOKING : readyCondition(credentials, user, data);
     return new Result.Written(credentials.withCondition(ready), events);
   }
 
@@ -237,6 +248,30 @@ final class UserSecretWriter {
     } catch (SaslUserSpec.RejectedException _) {
       // The status reports the problem when the ensemble has formed.
     }
+  }
+
+  private SortedMap<String, String> secretData(
+      ZookeeperUser user,
+      Optional<Secret> existing,
+      CachedEnsemble ensemble,
+      IssuedCredentials credentials) {
+    var data = new TreeMap<>(credentials.data());
+    var login = credentials.userIdentity().currentLogin();
+    var current = SecretData.decode(data(existing), ConnectionDetails.CHROOT);
+    var owned = index.chrootCandidates(user, current);
+    // An application that lost its chroot would continue at the root, so the current path stays
+    // until the user owns a different one.
+    data.putAll(
+        current
+            .filter(owned::contains)
+            .or(() -> owned.stream().findFirst())
+            .or(() -> current)
+            .map(chroot -> UserConnectionDetails.of(login, ensemble, chroot))
+            .orElseGet(() -> UserConnectionDetails.withoutChroot(login, ensemble)));
+    if (ensemble.acceptsTlsClients() && !UserIdentity.isCertificate(login)) {
+      data.putAll(trustData(ensemble, existing));
+    }
+    return data;
   }
 
   /**
@@ -319,8 +354,7 @@ final class UserSecretWriter {
     var current = source.accepted(saslLogins.loginsOf(user, ensemble), clock.instant());
     var rotationId = OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT);
     var request =
-        new CredentialIssuer.Request(
-            type, rotationId, () -> content.readCaMaterial(ensemble), sasl);
+        new CredentialIssuer.Request(type, rotationId, () -> readCaMaterial(ensemble), sasl);
     return new CredentialIssuer(claimed.name(), passwordGenerator)
         .issue(request, current, index.aclsOf(user), clock.instant());
   }
@@ -353,6 +387,67 @@ final class UserSecretWriter {
     return annotations;
   }
 
+  /**
+   * Returns the trusted CAs for a password user over TLS. Keeps the existing entries if the CA
+   * Secret cannot be read.
+   */
+  private Map<String, String> trustData(CachedEnsemble ensemble, Optional<Secret> existing) {
+    try {
+      var entries = readCaMaterial(ensemble).trustData();
+      if (!needsTrustStore(entries, data(existing))) {
+        entries.remove(ResourceKeys.TRUST_STORE);
+      }
+      return entries;
+    } catch (GeneralSecurityException _) {
+      var keys = Set.of(ResourceKeys.TLS_CA, ResourceKeys.MEMBERS_CA, ResourceKeys.TRUST_STORE);
+      return ClientCertificateIssuer.select(data(existing), keys);
+    }
+  }
+
+  /**
+   * A container cannot start if {@code envFrom} names a Secret with binary data. A user without a
+   * certificate therefore gets the trust store only when two CAs share a name, and then keeps it.
+   */
+  private static boolean needsTrustStore(Map<String, String> trust, Map<String, String> current) {
+    var cas = SecretData.decode(trust, ResourceKeys.MEMBERS_CA).orElseThrow();
+    return CertificateReader.hasDuplicateSubjects(cas)
+        || (current.containsKey(ResourceKeys.TRUST_STORE)
+            && !current.containsKey(ResourceKeys.CLIENT_PEM));
+  }
+
+  private ClientCertificateIssuer.CaMaterial readCaMaterial(CachedEnsemble ensemble)
+      throws GeneralSecurityException {
+    var names = ensemble.ensemble().names();
+    var members = SecretData.decodeAll(data(names.namespace(), names.tlsSecret()));
+    var cas = SecretData.decodeAll(data(names.namespace(), names.caSecret()));
+    var clients = SecretData.decodeAll(data(names.namespace(), names.clientTlsSecret()));
+    return new ClientCertificateIssuer.CaMaterial(
+        LockoutCheck.readCas(cas, members, clients).toSecretData(),
+        members.getOrDefault(ResourceKeys.SERVER_CA, ""));
+  }
+
+  private ConditionValue readyCondition(
+      IssuedCredentials credentials, ZookeeperUser user, SortedMap<String, String> data) {
+    if (!credentials.condition().isTrue()) {
+      return credentials.condition();
+    }
+    var path = SecretData.decode(data, ConnectionDetails.CHROOT);
+    var otherPaths = new ArrayList<>(index.chrootCandidates(user, path));
+    otherPaths.remove(path.orElse(""));
+    var text =
+        path.isEmpty()
+            ? NO_CHROOT_MESSAGE
+            : otherPaths.isEmpty()
+                ? credentials.condition().message()
+                : "the Secret uses one of this user's paths as chroot; use the ConfigMaps of the"
+                    + " ZookeeperZnodes for the other paths: "
+                    + String.join(", ", otherPaths);
+    var validUntil =
+        credentials.previousValidUntil().map(end -> end.truncatedTo(ChronoUnit.SECONDS));
+    var note = validUntil.map(end -> "; the previous credentials stay valid until " + end);
+    return ConditionValue.ofTrue(Reason.USER_READY, text + note.orElse(""));
+  }
+
   private void write(
       ZookeeperUser user,
       Optional<Secret> existing,
@@ -371,14 +466,21 @@ final class UserSecretWriter {
         new SecretBuilder().withMetadata(metadata).withType("Opaque").withData(data).build());
   }
 
+  private Map<String, String> data(String namespace, String name) {
+    return data(read(client, namespace, name));
+  }
+
   private static Map<String, String> data(Optional<Secret> secret) {
     return secret.map(Secret::getData).orElseGet(Map::of);
   }
 
   /** Returns the Secret with the name of the user's Secret, which may belong to something else. */
   private static Optional<Secret> read(KubernetesClient client, ZookeeperUser user) {
-    var secrets = client.secrets().inNamespace(user.getMetadata().getNamespace());
-    return Optional.ofNullable(secrets.withName(OwnedObjectMetadata.name(user)).get());
+    return read(client, user.getMetadata().getNamespace(), OwnedObjectMetadata.name(user));
+  }
+
+  private static Optional<Secret> read(KubernetesClient client, String namespace, String name) {
+    return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get());
   }
 
   static Optional<Secret> readOwned(KubernetesClient client, ZookeeperUser user) {
