@@ -76,8 +76,8 @@ class MistakesUnderLoadE2E extends NodeTestBase {
   }
 
   /**
-   * The reconfiguration stands for one that the operator has made but not yet recorded. Two of the
-   * three recorded voters then run, but they are no quorum.
+   * The manual reconfiguration imitates one that the operator has not yet recorded. Two of the
+   * three recorded voters then run, but one of them has left, so there is no quorum.
    */
   @Test
   @Order(4)
@@ -94,7 +94,7 @@ class MistakesUnderLoadE2E extends NodeTestBase {
     try {
       zk.deletePod("zk-0");
       kubectl("wait", "--for=condition=Ready=false", "--timeout=5m", "pod/zk-1", "pod/zk-2");
-      // After one minute, a running majority without a leader gets the change.
+      // If all voters were running, the operator would release the change after one minute.
       var overdue = Instant.now().plusSeconds(75);
       zk.patchSpec("{\"paused\":false}");
       await("the election is overdue", () -> Instant.now().isAfter(overdue));
