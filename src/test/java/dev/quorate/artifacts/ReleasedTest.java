@@ -39,7 +39,7 @@ class ReleasedTest {
     assertThat(Released.all())
         .extracting(Released::name)
         .as("dev/release.d/save-upgrade-fixtures adds one")
-        .contains("2eb4b0b", "18306843", "be8d4141", "770235a0", "7dd3a165", "2f3ffc8a")
+        .contains("2eb4b0b", "18306843", "be8d4141", "770235a0", "7dd3a165", "2f3ffc8a", "a7a6ac8b")
         .containsAll(published);
   }
 
