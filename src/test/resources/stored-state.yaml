@@ -176,6 +176,12 @@
       writers: [RevisionedPodTemplate]
       readers: [PodReader, ProcessRules]
       ifLost: An inactive guard in this pod is not reported.
+    - name: version
+      object: pod, template
+      meaning: The ZooKeeper version that the pod was created for.
+      writers: [RevisionedPodTemplate]
+      readers: [PodReader, ObservedPodTemplate]
+      ifLost: The pod's version counts as run only when its server reports it.
     - name: history
       object: pod, template
       meaning: The history that the pod expects in the membership ConfigMap.
@@ -583,12 +589,18 @@
       ifLost: Written again. Until then, a joining member that restarts may copy the data again.
     - name: version
       object: "`<name>-membership`"
-      meaning: The ZooKeeper version to keep if the spec names none.
+      meaning: The ZooKeeper version that was last desired. Once it has taken effect, it stays if the spec names none.
       writers: [MembershipConfigMap]
-      readers: [MembershipReader]
+      readers: [MembershipReader, PinnedVersion]
       ifLost: >-
-        With the whole ConfigMap, the running version applies, or the default if no member responds. **If only the key is lost,
-        3.9.5 applies.**
+        With the whole ConfigMap, the newest version of the members and pod templates applies. If only the key is lost, the
+        newest version of the started pods applies, **but at least 3.9.5**.
+    - name: previous-version
+      object: "`<name>-membership`"
+      meaning: The version to return to while `version` has not taken effect; `0.0.0` for a new ensemble.
+      writers: [MembershipConfigMap]
+      readers: [MembershipReader, PinnedVersion]
+      ifLost: The version in `version` stays, as if a member had run it.
     - name: ran
       object: "`<name>-membership`"
       meaning: The oldest version that members last ran.

@@ -35,8 +35,8 @@ public record ZookeeperClusterSpec(
     @JsonPropertyDescription(
             "ZooKeeper version, which selects the default image and the configuration."
                 + " Supported are 3.8.x, 3.9.x and 3.10.x, except releases with known data loss. The"
-                + " default applies only to a new ensemble; an existing one keeps its version."
-                + " Default: 3.9.6.")
+                + " default applies only to a new ensemble; if you remove the field, a version that"
+                + " any member has run stays. Default: 3.9.6.")
         @Size(max = 16)
         @Change(Cost.ROLLING_RESTART)
         String version,

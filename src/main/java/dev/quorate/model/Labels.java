@@ -141,6 +141,9 @@ public final class Labels {
   /** Pod annotation: present if an active sync guard shows in the server's metrics. */
   public static final String SYNC_GUARD_REPORT = GROUP + "/sync-guard-report";
 
+  /** Pod annotation: the ZooKeeper version that the pod was created for. */
+  public static final String VERSION = GROUP + "/version";
+
   /** Pod annotation: the restore or recovery that the pod expects in the membership ConfigMap. */
   public static final String HISTORY = GROUP + "/history";
 

@@ -43,6 +43,9 @@ public final class RecordKeys {
    */
   public static final String VERSION = "version";
 
+  /** The version to return to, as long as {@link #VERSION} has not taken effect. */
+  public static final String PREVIOUS_VERSION = "previous-version";
+
   /** The oldest ZooKeeper version among the members when a member last responded. */
   public static final String RAN = "ran";
 

@@ -69,8 +69,28 @@ class MistakesUnderLoadE2E extends NodeTestBase {
     zk.awaitReady();
   }
 
+  /** The kubelet reports an exit when it terminates the pod, although no server ran in it. */
   @Test
   @Order(3)
+  void previousManifestWithdrawsAVersionWithoutAnImage() throws Exception {
+    var previous = TestEnvironment.threeMemberManifest();
+    var images = memberImages();
+    var pods = zk.uids();
+
+    zk.apply(previous + "  version: \"3.9.66\"\n");
+    await(() ->
+        assertThat(kubectl("get", "pods", "-o=jsonpath={..waiting.reason}"))
+            .containsAnyOf("ErrImagePull", "ImagePullBackOff"));
+    zk.apply(previous);
+
+    await(() -> assertThat(memberImages()).isEqualTo(images));
+    zk.awaitReady();
+    assertThat(memberImages()).isEqualTo(images);
+    assertThat(zk.uids()).filteredOn(pods::contains).hasSize(2);
+  }
+
+  @Test
+  @Order(4)
   void noAcknowledgedWriteAndNoSessionWasLost(TestReporter reporter) throws Exception {
     assertThat(load.assertGuaranteesKept(reporter).acknowledged()).isGreaterThan(100);
   }
@@ -80,7 +100,7 @@ class MistakesUnderLoadE2E extends NodeTestBase {
    * three recorded voters then run, but one of them has left, so there is no quorum.
    */
   @Test
-  @Order(4)
+  @Order(5)
   void outageDuringAScaleDownDoesNotReleaseAHeldChange(TestReporter reporter) {
     var template = kubectl("get", "sts/zk", "-o=jsonpath={.spec.template}");
     var nodes = zk.nodes();
@@ -110,7 +130,7 @@ class MistakesUnderLoadE2E extends NodeTestBase {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void unstoredWritesSurviveTheRecreationOfTheEnsemble(@TempDir Path folder) throws Exception {
     try (var bucket = new TestBucket(env, folder)) {
       startLogArchive(bucket);
@@ -161,6 +181,10 @@ class MistakesUnderLoadE2E extends NodeTestBase {
   private void awaitStatusMessage(String resource, String text) {
     await(() ->
         assertThat(kubectl("get", resource, "-o=jsonpath={.status..message}")).contains(text));
+  }
+
+  private String memberImages() {
+    return kubectl("get", "pods", "-l", Labels.ROLE, "-o=jsonpath={..spec.containers[*].image}");
   }
 
   private void scale(int voters) {

@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A new default ZooKeeper version of the operator applies only to new ensembles and restarts no
- * member.
+ * member. Removing {@code spec.version} withdraws a version that no member has run.
  */
 class DefaultVersionIT extends EnsembleTestBase {
   private static final String PREVIOUS_DEFAULT = "3.9.5";
+  private static final String WITHOUT_IMAGE = "version: \"3.9.66\"";
 
   @BeforeAll
   void start() {
@@ -40,6 +41,10 @@ class DefaultVersionIT extends EnsembleTestBase {
   private void awaitRunningVersion(String version) {
     user.awaitReady(ZK);
     cluster.await(() -> assertThat(user.status(ZK).orElseThrow().version()).isEqualTo(version));
+  }
+
+  private void awaitImageUnavailable(String name) {
+    cluster.await(() -> assertThat(user.message(name, "Ready")).contains("zookeeper:3.9.66"));
   }
 
   /** Covers a resource whose version was removed or never set. */
@@ -87,8 +92,24 @@ class DefaultVersionIT extends EnsembleTestBase {
 
   @Test
   @Order(4)
-  void newEnsembleGetsCurrentDefaultVersion() {
+  void onlyVoterReturnsAfterAVersionWithoutAnImageIsWithdrawn() {
+    user.apply(manifest(WITHOUT_IMAGE));
+    awaitImageUnavailable(ZK);
+
+    user.apply(manifest(""));
+
+    awaitRecorded(PREVIOUS_DEFAULT);
+    awaitRunningVersion(PREVIOUS_DEFAULT);
+  }
+
+  @Test
+  @Order(5)
+  void ensembleThatNeverStartedGetsCurrentDefaultVersion() {
+    user.apply(manifest(WITHOUT_IMAGE).replace("name: " + ZK, "name: new"));
+    awaitImageUnavailable("new");
+
     user.apply(manifest("").replace("name: " + ZK, "name: new"));
+
     user.awaitReady("new");
     cluster.await(() -> assertThat(user.status("new").orElseThrow().version()).isEqualTo("3.9.6"));
   }

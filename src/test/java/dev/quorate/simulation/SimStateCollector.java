@@ -298,6 +298,7 @@ record SimStateCollector(
         new PodFacts.Settings(
             Optional.of(revision),
             Optional.of(resourceNames.revisionConfigMap(revision)),
+            Optional.empty(),
             SimTemplate.tls(pod.template()),
             SimTemplate.auth(pod.template())),
         Optional.of(address(id)),

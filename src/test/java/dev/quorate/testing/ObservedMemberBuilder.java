@@ -23,6 +23,7 @@ import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.ZooKeeperVersion;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -64,6 +65,7 @@ public final class ObservedMemberBuilder {
   boolean forceReady;
   boolean forceNotReady;
   public Optional<String> revision = Optional.empty();
+  public Optional<ZooKeeperVersion> podVersion = Optional.empty();
   Optional<String> configMap = Optional.empty();
   private Optional<Exit> lastExit = Optional.empty();
   private Optional<String> problem = Optional.empty();
@@ -271,7 +273,7 @@ public final class ObservedMemberBuilder {
                     unreadySince,
                     readySince,
                     podReadinessIssue),
-                new PodFacts.Settings(revision, configMap, tls, auth),
+                new PodFacts.Settings(revision, configMap, podVersion, tls, auth),
                 ip,
                 new Placement(Optional.ofNullable(node), zone),
                 new PodFacts.Limits(cpuLimit, memory, requestLimit),

@@ -289,6 +289,7 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
                     false,
                     RecordedMembership.FALLBACK_VERSION,
                     Optional.empty(),
+                    Optional.empty(),
                     false,
                     MemberRecords.parse(records.toData())))));
   }

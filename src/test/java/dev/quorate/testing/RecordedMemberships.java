@@ -30,6 +30,7 @@ public final class RecordedMemberships {
         adminOnLoopback,
         RecordedMembership.FALLBACK_VERSION,
         Optional.empty(),
+        Optional.empty(),
         false,
         records);
   }

@@ -31,6 +31,10 @@ final class MembershipConfigMap {
     data.put(RecordKeys.CONNECTION_LIMITS, connectionLimits(ensemble));
     topology
         .data()
+        .previousVersion()
+        .ifPresent(version -> data.put(RecordKeys.PREVIOUS_VERSION, version.toString()));
+    topology
+        .data()
         .lastRunningVersion()
         .ifPresent(version -> data.put(RecordKeys.RAN, version.toString()));
     topology.data().history().ifPresent(marker -> data.put(RecordKeys.HISTORY, marker));

@@ -46,6 +46,7 @@ final class MembershipReader {
                 AdminServerAddress.LOOPBACK.equals(data.get(RecordKeys.ADMIN_ADDRESS)),
                 ZooKeeperVersion.parse(data.getOrDefault(RecordKeys.VERSION, ""))
                     .orElse(RecordedMembership.FALLBACK_VERSION),
+                ZooKeeperVersion.parse(data.getOrDefault(RecordKeys.PREVIOUS_VERSION, "")),
                 ZooKeeperVersion.parse(data.getOrDefault(RecordKeys.RAN, "")),
                 PodSecurityDefaults.ASSIGNED.equals(data.get(RecordKeys.POD_USERS)),
                 MemberRecords.parse(data))));

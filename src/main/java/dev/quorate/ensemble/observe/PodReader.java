@@ -15,6 +15,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestartMarkers;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -86,6 +87,7 @@ final class PodReader {
                         ? revision + Labels.STALE_ADDRESSES_SUFFIX
                         : revision),
             ObservedPodTemplate.configMapName(new PodTemplateSpec(meta, pod.getSpec())),
+            annotation(pod, Labels.VERSION).flatMap(ZooKeeperVersion::parse),
             annotation(pod, Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN),
             AuthStage.of(NullSafe.annotations(meta))),
         Optional.ofNullable(pod.getStatus()).map(s -> s.getPodIP()).filter(ip -> !ip.isEmpty()),

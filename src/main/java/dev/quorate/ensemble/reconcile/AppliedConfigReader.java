@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.FormationState;
+import dev.quorate.ensemble.state.health.PinnedVersion;
 import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.AppliedConfig.Settings;
 import dev.quorate.model.RecordLimit;
@@ -43,7 +44,7 @@ record AppliedConfigReader(
   }
 
   AppliedConfig read(ObservedState state) {
-    var pinnedVersion = state.pinnedVersion(resourceNames);
+    var pinnedVersion = new PinnedVersion(state, resourceNames).find();
     if (pinnedVersion.isEmpty()
         || !FormationState.of(state).isFormed()
         || isDownWithUnreadableData(state)) {
@@ -54,7 +55,8 @@ record AppliedConfigReader(
     var templateSettings =
         state.statefulSets().values().stream()
             .flatMap(set -> set.template().stream())
-            .map(template -> readTemplate(template, pinnedVersion.get()));
+            .map(
+                template -> readTemplate(template, template.version().orElse(pinnedVersion.get())));
     return new AppliedConfig(
         Stream.concat(podSettings, templateSettings).flatMap(Optional::stream).distinct().toList(),
         state.pods().count());
@@ -72,7 +74,11 @@ record AppliedConfigReader(
 
   private Optional<Settings> readPod(ObservedMember member, ZooKeeperVersion pinnedVersion) {
     var version =
-        member.serving().flatMap(s -> ZooKeeperVersion.parse(s.version())).orElse(pinnedVersion);
+        member
+            .serving()
+            .flatMap(s -> ZooKeeperVersion.parse(s.version()))
+            .or(() -> member.pod().flatMap(pod -> pod.settings().version()))
+            .orElse(pinnedVersion);
     return member
         .pod()
         .flatMap(

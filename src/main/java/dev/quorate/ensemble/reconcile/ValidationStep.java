@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.observe.LastRestartRequest;
 import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.health.PinnedVersion;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
@@ -46,7 +47,7 @@ record ValidationStep(EnsembleValidator validator, Supplier<OperatorDefaults> de
             defaultsFor(state),
             state.oldestVersion(),
             state.lastKnownVersion(),
-            state.pinnedVersion(resourceNames),
+            new PinnedVersion(state, resourceNames).find(),
             OptionalLong.empty(),
             UsersByAuthMethod.NONE,
             Optional.empty(),
@@ -71,7 +72,7 @@ record ValidationStep(EnsembleValidator validator, Supplier<OperatorDefaults> de
         defaultsFor(state),
         state.oldestVersion(),
         state.runningVersions().max(Comparator.naturalOrder()).or(state::lastKnownVersion),
-        state.pinnedVersion(resourceNames),
+        new PinnedVersion(state, resourceNames).find(),
         state.maxJuteMaxBuffer(),
         AffectedUserFinder.of(context).find(cluster, state),
         new RequestedBackupCheck(context.getClient()).findViolation(cluster, state),

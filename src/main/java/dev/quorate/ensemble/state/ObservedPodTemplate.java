@@ -6,6 +6,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Map;
@@ -51,6 +52,11 @@ public record ObservedPodTemplate(
   /** The revision annotation of the template; empty if it was removed. */
   public Optional<String> revision() {
     return annotation(Labels.REVISION);
+  }
+
+  /** The ZooKeeper version that the template is for; empty if an earlier release wrote it. */
+  public Optional<ZooKeeperVersion> version() {
+    return annotation(Labels.VERSION).flatMap(ZooKeeperVersion::parse);
   }
 
   /** The TLS stage of servers that are started from this template. */

@@ -274,26 +274,6 @@ public record ObservedState(
   }
 
   /**
-   * The ZooKeeper version to keep if the spec names none; empty for a new ensemble. This is the
-   * recorded version, regardless of what members currently run. If the record is lost, it is the
-   * running version, unless the members still belong to a previous operator.
-   */
-  public Optional<ZooKeeperVersion> pinnedVersion(ResourceNames resourceNames) {
-    var recorded = knownMembership().map(RecordedMembership::version);
-    boolean runByPreviousOperator =
-        resourceNames.isAdopted()
-            && findObject("StatefulSet", resourceNames.votersStatefulSet())
-                .filter(LiveObject::managed)
-                .isEmpty();
-    return recorded.isPresent() || runByPreviousOperator ? recorded : runningVersion();
-  }
-
-  private Optional<ZooKeeperVersion> runningVersion() {
-    return oldestVersion()
-        .or(() -> statefulSet(Role.VOTER).map(_ -> RecordedMembership.FALLBACK_VERSION));
-  }
-
-  /**
    * The largest {@code jute.maxbuffer} that a member was started with; empty if all use ZooKeeper's
    * default.
    */

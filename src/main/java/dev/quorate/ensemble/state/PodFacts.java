@@ -5,6 +5,7 @@ import dev.quorate.model.HostName;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.ZooKeeperVersion;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -59,12 +60,18 @@ public record PodFacts(
    * @param revision the hash of the pod template and configuration files that the pod was created
    *     from; empty if its annotation was removed
    * @param configMap name of the configuration ConfigMap that the pod mounts
+   * @param version the ZooKeeper version that the pod was created for; empty if an earlier release
+   *     created it
    * @param tls the step of the switch between plaintext and TLS that the server runs with
    * @param auth the SASL stage of the server, and what it does with the credentials of adopted
    *     servers
    */
   public record Settings(
-      Optional<String> revision, Optional<String> configMap, TlsStage tls, AuthStage auth) {}
+      Optional<String> revision,
+      Optional<String> configMap,
+      Optional<ZooKeeperVersion> version,
+      TlsStage tls,
+      AuthStage auth) {}
 
   /**
    * The limits that the server runs with.
@@ -301,6 +308,11 @@ public record PodFacts(
     public boolean isOutOfMemory() {
       return "OOMKilled".equals(reason);
     }
+
+    /** Whether the container runtime could not start the container's process. */
+    private boolean isStartError() {
+      return "StartError".equals(reason);
+    }
   }
 
   /** The {@code host:port} for client sessions. Uses the TLS port if the server offers TLS. */
@@ -353,6 +365,22 @@ public record PodFacts(
           process.lastExit();
       default -> Optional.empty();
     };
+  }
+
+  /** The version that the pod was created for, if its ZooKeeper container has ever started. */
+  public Optional<ZooKeeperVersion> startedVersion() {
+    return settings.version().filter(_ -> hasStarted());
+  }
+
+  /** When it terminates a pod, the kubelet also reports an exit for a container that never ran. */
+  private boolean hasStarted() {
+    return process.lastExit().filter(exit -> !exit.isStartError()).isPresent()
+        || switch (process.container()) {
+          case ContainerState.Running _ -> true;
+          case ContainerState.Terminated(Exit exit) ->
+              !exit.isStartError() && !"ContainerStatusUnknown".equals(exit.reason());
+          case ContainerState.Waiting _, ContainerState.NotReported _ -> false;
+        };
   }
 
   /** The latest exit of the ZooKeeper container, unless the server has been ready since. */

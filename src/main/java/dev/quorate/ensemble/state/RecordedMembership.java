@@ -15,7 +15,8 @@ import java.util.Optional;
  *     to; empty until a recovery or in-place restore starts a new one
  * @param adminOnLoopback whether the ensemble was created with AdminServers that listen only on the
  *     loopback interface
- * @param version the ZooKeeper version that the ensemble keeps while its spec names none
+ * @param version the ZooKeeper version that was last desired
+ * @param previousVersion the version to return to; see {@code PinnedVersion}
  * @param lastRunningVersion the oldest version that members ran when one last responded; empty if
  *     it was never recorded
  * @param assignedUsers whether the Kubernetes cluster assigned the Unix UIDs of the member pods
@@ -26,6 +27,7 @@ public record RecordedMembership(
     Optional<String> history,
     boolean adminOnLoopback,
     ZooKeeperVersion version,
+    Optional<ZooKeeperVersion> previousVersion,
     Optional<ZooKeeperVersion> lastRunningVersion,
     boolean assignedUsers,
     MemberRecords memberRecords) {

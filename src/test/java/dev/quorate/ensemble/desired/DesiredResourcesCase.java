@@ -150,7 +150,12 @@ public record DesiredResourcesCase(Path folder) {
                 Security.Flag.ADMIN_ON_LOOPBACK,
                 Optional.ofNullable(read.adminOnLoopback()).orElse(false)),
         new Topology.StoredData(
-            Optional.empty(), false, formed.data().lastRunningVersion(), false, MemberRecords.NONE),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            formed.data().lastRunningVersion(),
+            false,
+            MemberRecords.NONE),
         PodDnsMode.POD_ADDRESS);
   }
 

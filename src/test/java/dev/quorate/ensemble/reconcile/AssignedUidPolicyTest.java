@@ -36,6 +36,7 @@ class AssignedUidPolicyTest {
                         true,
                         RecordedMembership.FALLBACK_VERSION,
                         Optional.empty(),
+                        Optional.empty(),
                         assigned,
                         MemberRecords.NONE))));
   }

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
+import dev.quorate.ensemble.state.health.PinnedVersion;
 import dev.quorate.ensemble.state.health.PodReadiness;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JoinQueue;
@@ -104,6 +105,7 @@ public final class TopologyResolver {
             // start.
             state.history().filter(_ -> formationState.isFormed()),
             NewHistoryProgress.isRestoring(ensemble, state),
+            new PinnedVersion(state, ensemble.names()).previousOf(ensemble.version()),
             state.lastKnownVersion(),
             asksIfEmpty,
             records.with(joinQueue)),

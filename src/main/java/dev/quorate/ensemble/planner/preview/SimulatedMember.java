@@ -77,7 +77,8 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
 
   private PodFacts.Settings settings(
       Optional<String> revision, Optional<String> configMap, TlsStage tls) {
-    return new PodFacts.Settings(revision, configMap, tls, input.topology().auth());
+    return new PodFacts.Settings(
+        revision, configMap, Optional.empty(), tls, input.topology().auth());
   }
 
   private PodFacts buildPod(

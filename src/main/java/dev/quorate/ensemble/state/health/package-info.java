@@ -8,6 +8,7 @@
  *   <li>{@link LeaderAbsence}: why there is no leader.
  *   <li>{@link MembershipDiff}: which members join and leave, and in which order.
  *   <li>{@link MembershipDrift}: membership changes that the operator did not make (decision 10).
+ *   <li>{@link PinnedVersion}: the ZooKeeper version while the spec names none (decision 44).
  *   <li>{@link RestartReason}: why a member must restart (decision 15).
  * </ul>
  */

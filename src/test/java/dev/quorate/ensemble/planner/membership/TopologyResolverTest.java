@@ -136,6 +136,7 @@ class TopologyResolverTest {
             Optional.empty(),
             true,
             RecordedMembership.FALLBACK_VERSION,
+            Optional.empty(),
             newer,
             false,
             MemberRecords.NONE);
