@@ -11,12 +11,14 @@ import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which member {@code recover} chooses if no member's container is running. */
@@ -131,6 +133,33 @@ class RecoverCommandTest {
             .get();
     assertThat(resource.getMetadata().getAnnotations().get(Labels.RECOVER_FROM))
         .startsWith("aside-0 %s ".formatted(directory));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, is stopped", "false, No member has a pod"})
+  void ensembleWithoutPodsIsNotSaidToHaveNoData(boolean stopped, String cause) {
+    String name = "stopped-" + stopped;
+    served
+        .client()
+        .resource(
+            """
+            apiVersion: zookeeper.quorate.dev/v1beta1
+            kind: ZookeeperCluster
+            metadata: {name: %s, namespace: default}
+            spec: {stopped: %s, storage: {data: {size: 1Gi}}}
+            """
+                .formatted(name, stopped))
+        .create();
+
+    var errors =
+        List.of(
+            cli.run("recover", name, "--from", name + "-0").err(), cli.run("recover", name).err());
+
+    assertThat(errors)
+        .allSatisfy(error ->
+            assertThat(error)
+                .contains(cause, "no volume could be inspected")
+                .doesNotContain("Restore a backup"));
   }
 
   @Test

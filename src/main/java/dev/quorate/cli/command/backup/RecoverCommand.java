@@ -44,9 +44,6 @@ import picocli.CommandLine.Option;
       "  kubectl zk recover zk --from zk-1 --yes"
     })
 public final class RecoverCommand extends ClusterCommand {
-  private static final String RESTORE_ADVICE =
-      "No member has readable data. Restore a backup instead; see docs/how-to/restore.md.";
-
   /** With ephemeral storage, the pod stays, and so does the start script of its release. */
   private static final MemberScript REQUIRE_SET_ASIDE_SUPPORT =
       MemberScript.load(RecoverCommand.class, "require-set-aside.sh");
@@ -104,7 +101,7 @@ public final class RecoverCommand extends ClusterCommand {
     }
     var survey = VolumeSurvey.of(api(), facts);
     printSurvey(survey);
-    var chosen = from == null ? chooseNewest(facts, survey) : chooseRequested(survey);
+    var chosen = from == null ? chooseNewest(facts, survey) : chooseRequested(facts, survey);
     if (chosen.isSetAside() && facts.hasEphemeralStorage() && survey.readable().contains(chosen)) {
       REQUIRE_SET_ASIDE_SUPPORT.readText(MemberDatabase.target(api(), chosen.pod()));
     }
@@ -208,7 +205,7 @@ public final class RecoverCommand extends ClusterCommand {
   }
 
   /** If the volume could not be inspected, the member itself checks that the directory exists. */
-  private MemberDatabase chooseRequested(VolumeSurvey survey) {
+  private MemberDatabase chooseRequested(ClusterFacts facts, VolumeSurvey survey) {
     var requested = MemberDatabase.parse("--from", from);
     if (survey.readable().contains(requested)
         || survey.unknown().contains(requested)
@@ -221,7 +218,7 @@ public final class RecoverCommand extends ClusterCommand {
             .formatted(
                 requested,
                 usable.isEmpty()
-                    ? RESTORE_ADVICE
+                    ? describeMissingData(facts, survey)
                     : "Set --from to one of these: %s.".formatted(join(usable))));
   }
 
@@ -240,7 +237,10 @@ public final class RecoverCommand extends ClusterCommand {
 
   private String describeMissingData(ClusterFacts facts, VolumeSurvey survey) {
     if (survey.isEmpty()) {
-      return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
+      return Boolean.TRUE.equals(facts.resource().getSpec().stopped())
+          ? name
+              + " is stopped, so no volume could be inspected. Set spec.stopped to false, and run the command again if the members form no quorum."
+          : "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
     }
     if (!survey.setAside().isEmpty()) {
       return "No current data could be read, but there is set-aside data: %s. To preview a recovery from it: %s"
@@ -266,7 +266,7 @@ public final class RecoverCommand extends ClusterCommand {
             + ShellLine.format(
                 "kubectl delete pod -n %s -l %s=%s,%s",
                 facts.namespace(), Labels.CLUSTER, facts.name(), Labels.ROLE)
-        : RESTORE_ADVICE;
+        : "No member has readable data. Restore a backup instead; see docs/how-to/restore.md.";
   }
 
   /** A report about any member counts, because the members share their image. */
