@@ -186,7 +186,7 @@
       object: pod, template
       meaning: The history that the pod expects in the membership ConfigMap.
       writers: [RevisionedPodTemplate, RecoveryRule]
-      readers: [bootstrap.sh]
+      readers: [bootstrap.sh, ObservedPodTemplate]
       ifLost: >-
         A new pod does not wait for the kubelet's cache, and can start with the membership list from before a restore or
         recovery.
@@ -579,8 +579,9 @@
       writers: [RecoveryRule, MembershipConfigMap]
       readers: [bootstrap.sh, MembershipReader, RestoreJob]
       ifLost: >-
-        Not rebuilt. **A listed member whose older volume returns is trusted**, and only `requests.json` keeps the last request
-        from running again.
+        With the whole ConfigMap, it is rebuilt from the pod template, except for ephemeral storage without a quorum. Otherwise
+        **a listed member whose older volume returns is trusted**, and only `requests.json` keeps the last request from running
+        again.
     - name: cluster-uid
       object: "`<name>-membership`"
       meaning: The UID of the resource.
@@ -701,8 +702,8 @@
       writers: [RequestStore]
       readers: [RequestStep, RequestRecords]
       ifLost: >-
-        An annotation counts as new if its field manager has written the object within the last hour. **An old restore can then
-        run again**, unless it is the one in `history` or the resource is new.
+        The latest restore or recovery is known from `history`. Any other annotation counts as new if its field manager has
+        written the object within the last hour, so **an earlier or canceled restore can then run**, unless the resource is new.
     - name: spec.json
       object: ConfigMap `<name>-accepted-spec`
       meaning: The last accepted spec.

@@ -135,6 +135,9 @@ final class RequestStep {
     if (isNewResource) {
       return RequestHistory.inherit(request, state);
     }
+    if (RequestHistory.hasFinishedBeforeOutage(request, state)) {
+      return new Request(request.kind(), request.value(), State.FINISHED, state.now());
+    }
     var since = store.findWriteTime(request).filter(state.now()::isAfter).orElse(state.now());
     return new Request(request.kind(), request.value(), State.WAITING, since);
   }

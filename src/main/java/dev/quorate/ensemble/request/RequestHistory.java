@@ -4,6 +4,8 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.request.Request.Kind;
 import dev.quorate.ensemble.request.Request.State;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.StatefulSetFacts;
+import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
@@ -55,6 +57,26 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
         request.kind() != Kind.REPLACEMENT
             && (!request.state().isPending() || hasBegunHistory(request, state));
     return request.withState(hasRun ? State.FINISHED : State.INHERITED, state.now());
+  }
+
+  /**
+   * Whether a restore or recovery whose record is lost has finished, although the ensemble has no
+   * quorum now. With a quorum, {@link #update} finds out how far it has progressed.
+   */
+  public static boolean hasFinishedBeforeOutage(Request request, ObservedState state) {
+    if (state.quorum().isAvailable() || !hasBegunHistory(request, state)) {
+      return false;
+    }
+    return switch (request.kind()) {
+      case RESTORE ->
+          state
+              .statefulSet(Role.VOTER)
+              .flatMap(StatefulSetFacts::template)
+              .filter(template -> !template.restoresBackup())
+              .isPresent();
+      case RECOVERY -> FormationState.of(state).recordedVoters().size() > 1;
+      case REPLACEMENT -> false;
+    };
   }
 
   /**

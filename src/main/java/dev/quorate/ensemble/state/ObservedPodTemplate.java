@@ -59,6 +59,11 @@ public record ObservedPodTemplate(
     return annotation(Labels.VERSION).flatMap(ZooKeeperVersion::parse);
   }
 
+  /** The history that pods from this template expect; empty for the ensemble's first history. */
+  public Optional<String> history() {
+    return annotation(Labels.HISTORY);
+  }
+
   /** The TLS stage of servers that are started from this template. */
   public TlsStage tlsStage() {
     return annotation(Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN);

@@ -138,7 +138,21 @@ public record ObservedState(
 
   /** The ID of the history that volumes must belong to; empty for the ensemble's first history. */
   public Optional<String> history() {
-    return knownMembership().flatMap(RecordedMembership::history);
+    return membership.equals(Probed.known(Optional.empty()))
+        ? historyOfTemplate()
+        : knownMembership().flatMap(RecordedMembership::history);
+  }
+
+  /**
+   * Replaces the record of a deleted membership ConfigMap, if the voters of that history are known
+   * too. If they came from the spec, the first member of an unfinished recovery would set its data
+   * aside.
+   */
+  private Optional<String> historyOfTemplate() {
+    return statefulSet(Role.VOTER)
+        .flatMap(StatefulSetFacts::template)
+        .flatMap(ObservedPodTemplate::history)
+        .filter(_ -> quorum.isAvailable() || dataPvcs().anyMatch(DataPvcFacts::hasFormed));
   }
 
   /** The StatefulSet of a role; empty if it does not exist. */

@@ -9,9 +9,13 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.Request.State;
 import dev.quorate.ensemble.request.RequestHistory;
+import dev.quorate.ensemble.state.LiveObject;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Role;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
@@ -19,9 +23,11 @@ import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +104,76 @@ class RequestStepTest extends ApiServerTestBase {
     cluster.getMetadata().setAnnotations(Map.of(Labels.RECOVER_FROM, "zk-0"));
 
     assertIgnored(notices(ObservedStates.healthy(3)));
+  }
+
+  @Test
+  void finishedRestoreDoesNotRunAgainWithoutItsConfigMaps() {
+    cluster.getMetadata().setAnnotations(Map.of(Labels.RESTORE, "nightly"));
+
+    assertEnded(ObservedStates.healthy(3), "restore nightly");
+    assertEnded(ObservedStates.healthy(1).podMissing(1).replicas(0), "restore nightly");
+  }
+
+  @Test
+  void finishedRecoveryDoesNotRunAgainWithoutItsConfigMaps() {
+    cluster.getMetadata().setAnnotations(Map.of(Labels.RECOVER_FROM, "zk-0"));
+
+    assertEnded(ObservedStates.healthy(3), "zk-0");
+    assertEnded(ObservedStates.healthy(3).electing(), "zk-0");
+  }
+
+  @Test
+  void restoreThatIsLoadingContinuesWithoutItsConfigMaps() {
+    cluster.getMetadata().setAnnotations(Map.of(Labels.RESTORE, "nightly"));
+    var loading =
+        afterLossOfConfigMaps(
+            ObservedStates.healthy(1).electing(),
+            "{metadata: {annotations: {%s: restore nightly}}, spec: {initContainers: [{name: %s}]}}"
+                .formatted(Labels.HISTORY, ResourceKeys.RESTORE_CONTAINER));
+
+    assertThat(loading.effectiveResource().getMetadata().getAnnotations())
+        .containsKey(Labels.RESTORE);
+    assertThat(loading.report().step()).get().asString().contains("step 3 of 4");
+  }
+
+  private void assertEnded(ObservedStates states, String history) {
+    var template = "{metadata: {annotations: {%s: %s}}}".formatted(Labels.HISTORY, history);
+
+    var step = afterLossOfConfigMaps(states, template);
+
+    assertThat(step.effectiveResource().getMetadata().getAnnotations()).isEmpty();
+    assertThat(states.build().history()).contains(history);
+  }
+
+  private RequestStep afterLossOfConfigMaps(ObservedStates states, String podTemplate) {
+    client.configMaps().list().getItems().forEach(configMap -> client.resource(configMap).delete());
+    var template = Yaml.parse(PodTemplateSpec.class, podTemplate);
+    var step =
+        step(
+            states
+                .membership(Probed.known(Optional.empty()))
+                .template(Role.VOTER, new ObservedPodTemplate(template, Map.of()))
+                .object(ownedStatefulSet()));
+    assertThat(step.update()).isTrue();
+    return step;
+  }
+
+  /** Shows that the resource is not new. */
+  private static LiveObject ownedStatefulSet() {
+    return new LiveObject(
+        "StatefulSet",
+        "zk",
+        "set",
+        "1",
+        true,
+        Optional.of("uid"),
+        Optional.of("zk"),
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Set.of(),
+        Optional.empty());
   }
 
   private void finishRestore() {
