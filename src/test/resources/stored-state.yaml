@@ -11,8 +11,9 @@
       writers: [ObjectMetadata, MemberTemplate, MemberVolumes]
       readers: [ClusterIndexedEventSource, zookeeper-protection.yaml]
       ifLost: >-
-        The operator no longer sees a pod or PVC, or the records on it. A pod leaves its StatefulSet and Services. **A PVC loses
-        its deletion protection.** A required object without an owner reference causes `NameConflict`.
+        A member's pod leaves its StatefulSet and Services until the operator has restored the label. The operator no longer
+        sees a PVC, or the records on it, and **the PVC loses its deletion protection**. A required object without an owner
+        reference causes `NameConflict`.
     - name: app.kubernetes.io/managed-by
       object: all its objects
       meaning: "`quorate`."
@@ -24,13 +25,15 @@
       meaning: Voter or observer.
       writers: [MemberTemplate, MemberVolumes]
       readers: [LiveObjects, ClusterReader, Kubernetes]
-      ifLost: The pod leaves its StatefulSet. The CLI and the check before a disruption (I8) no longer list it.
+      ifLost: >-
+        Restored on a pod. Until then, the pod leaves its StatefulSet, and the CLI and the check before a disruption (I8) do not
+        list it.
     - name: app.kubernetes.io/name
       object: all its objects
       meaning: "`zookeeper`."
       writers: [ObjectMetadata, MemberTemplate]
       readers: [Kubernetes]
-      ifLost: The pod leaves the Services that select it by this label.
+      ifLost: Restored on a member's pod. Until then, the pod leaves the Services that select it by this label.
     - name: app.kubernetes.io/component
       object: all its objects
       meaning: "`server` or `backup`."

@@ -33,6 +33,7 @@ public enum Reason {
 
   // Reasons about one member.
   POD_MISSING("PodMissing", Severity.WARNING),
+  POD_LABEL_MISSING("PodLabelMissing", Severity.WARNING),
   POD_REFUSED("PodRefused", Severity.STALLED),
   POD_PENDING("PodPending", Severity.WARNING),
   POD_STARTING("PodStarting"),

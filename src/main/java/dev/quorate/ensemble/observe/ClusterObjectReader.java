@@ -60,7 +60,50 @@ public record ClusterObjectReader(ExecutorService executor) {
             readCached(resourceNames, context), resourceNames, request, context.getClient());
     return all.get(StatefulSet.class, resourceNames.votersStatefulSet()).isEmpty()
         ? all.withAliasUsers(otherPodsByHostAlias(resourceNames, context))
-        : all;
+        : withUncachedPods(all, resourceNames, context.getClient());
+  }
+
+  /**
+   * Looks up the missing pods of the ensemble's StatefulSets by name, because a pod that has lost a
+   * label leaves the cache, but keeps running. The operator may list pods, but not get them.
+   */
+  LiveObjects withUncachedPods(
+      LiveObjects known, ResourceNames resourceNames, KubernetesClient client) {
+    List<Future<List<Pod>>> futures = new ArrayList<>();
+    for (Role role : Role.values()) {
+      known
+          .get(StatefulSet.class, resourceNames.statefulSet(role))
+          .filter(set -> belongsToCluster(resourceNames, set))
+          .ifPresent(set ->
+              resourceNames
+                  .serverIdMapping()
+                  .idsOfOrdinalRange(role, 0, StatefulSetReader.replicaCount(set))
+                  .stream()
+                  .map(resourceNames::pod)
+                  .filter(name -> known.get(Pod.class, name).isEmpty())
+                  .forEach(name ->
+                      futures.add(executor.submit(() -> findMemberPod(name, set, client)))));
+    }
+    return futures.isEmpty()
+        ? known
+        : known.withObjects(futures.stream().flatMap(future -> await(future).stream()).toList());
+  }
+
+  /** Ignores a pod that only has a member's name. The StatefulSet may have released its pod. */
+  private static List<Pod> findMemberPod(String name, StatefulSet set, KubernetesClient client) {
+    return client
+        .pods()
+        .inNamespace(set.getMetadata().getNamespace())
+        .withField("metadata.name", name)
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> NullSafe.annotations(pod.getMetadata()).containsKey(Labels.REVISION))
+        .filter(pod ->
+            pod.getMetadata().getOwnerReferences().stream()
+                .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+                .allMatch(owner -> owner.getUid().equals(set.getMetadata().getUid())))
+        .toList();
   }
 
   LiveObjects withMissingObjects(
@@ -255,9 +298,10 @@ public record ClusterObjectReader(ExecutorService executor) {
     return podsByAddress;
   }
 
-  private static boolean belongsToCluster(ResourceNames resourceNames, Pod pod) {
-    return pod.getMetadata().getNamespace().equals(resourceNames.namespace())
-        && resourceNames.cluster().equals(pod.getMetadata().getLabels().get(Labels.CLUSTER));
+  private static boolean belongsToCluster(ResourceNames resourceNames, HasMetadata object) {
+    var metadata = object.getMetadata();
+    return metadata.getNamespace().equals(resourceNames.namespace())
+        && resourceNames.cluster().equals(NullSafe.labels(metadata).get(Labels.CLUSTER));
   }
 
   private static boolean isInTerminalPhase(Pod pod) {

@@ -13,6 +13,7 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestartMarkers;
+import dev.quorate.model.Role;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.ZooKeeperVersion;
@@ -45,6 +46,8 @@ final class PodReader {
   private static final Duration ELECTION_TIME = Duration.ofSeconds(3);
 
   private static final String ZONE = "topology.kubernetes.io/zone";
+
+  private static final Set<String> SELECTOR_LABELS = Labels.memberLabels("", Role.VOTER).keySet();
 
   private static final Pattern JUTE_MAX_BUFFER =
       Pattern.compile("-Djute\\.maxbuffer=([0-9]{1,10})(?!\\S)");
@@ -128,6 +131,9 @@ final class PodReader {
     if (AdminServerAddress.isLoopback(pod.getSpec())) {
       flags.add(PodFacts.Flag.ADMIN_ON_LOOPBACK);
     }
+    if (statefulSet.filter(set -> lacksLabel(pod, set)).isPresent()) {
+      flags.add(PodFacts.Flag.LACKS_LABEL);
+    }
     if (isEvicted(pod)) {
       flags.add(PodFacts.Flag.EVICTED);
     }
@@ -139,6 +145,17 @@ final class PodReader {
         .filter(template -> RestartMarkers.isRestartRequested(template, pod))
         .ifPresent(_ -> flags.add(PodFacts.Flag.RESTART_IN_TEMPLATE));
     return Set.copyOf(flags);
+  }
+
+  /** A pod without a revision is from before an adoption, and keeps the labels that it had. */
+  private static boolean lacksLabel(Pod pod, StatefulSet set) {
+    var labels = NullSafe.labels(pod.getMetadata());
+    return annotation(pod, Labels.REVISION).isPresent()
+        && Stream.ofNullable(set.getSpec().getTemplate())
+            .flatMap(template -> Stream.ofNullable(template.getMetadata()))
+            .flatMap(metadata -> NullSafe.labels(metadata).entrySet().stream())
+            .filter(label -> SELECTOR_LABELS.contains(label.getKey()))
+            .anyMatch(label -> !label.getValue().equals(labels.get(label.getKey())));
   }
 
   private static boolean hasOutdatedRestore(Pod pod, StatefulSet set) {

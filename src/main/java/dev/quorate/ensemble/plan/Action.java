@@ -84,8 +84,8 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   record SaveForRollback(String statefulSetUid) implements Harmless {}
 
   /**
-   * Labels a pod or PVC of a previous operator as managed by this operator, or gives a Secret or
-   * ConfigMap of this ensemble its owner back.
+   * Labels a pod or PVC of a previous operator as managed by this operator, or gives a pod its
+   * labels back, or a Secret or ConfigMap of this ensemble its owner.
    *
    * @param obsoleteLabels the labels to remove
    */

@@ -14,6 +14,7 @@ import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.membership.UnscheduledSurvivor;
+import dev.quorate.ensemble.planner.quorum.PodLabelRepair;
 import dev.quorate.ensemble.planner.repair.NextQuarantine;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
 import dev.quorate.ensemble.planner.restart.NextSpread;
@@ -89,6 +90,7 @@ public final class Planner {
       Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
     return planNextStep(requested, state, slot, recent)
         .withProblems(TerminatingPvcs.findNotices(requested, state))
+        .withProblems(new PodLabelRepair(requested.names(), state).findNotices())
         .withProblems(UnscheduledSurvivor.findNotice(requested, state).stream().toList());
   }
 
@@ -157,7 +159,8 @@ public final class Planner {
     var plan = builder.buildUpkeep(pausesEvictions ? withoutEvictions(input) : input, rejection);
     return Optional.of(
         AutomaticExpansion.addTo(plan, input, recent)
-            .withProblems(TerminatingPvcs.findNotices(accepted, state)));
+            .withProblems(TerminatingPvcs.findNotices(accepted, state))
+            .withProblems(new PodLabelRepair(accepted.names(), state).findNotices()));
   }
 
   private static boolean ownsMembers(Ensemble ensemble, ObservedState state) {

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
 import dev.quorate.ensemble.planner.quorum.BootstrapDecision;
+import dev.quorate.ensemble.planner.quorum.PodLabelRepair;
 import dev.quorate.ensemble.planner.tls.CertificateState;
 import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
@@ -59,6 +60,7 @@ final class RoutineActions {
         .map(Action.Apply::new)
         .forEach(actions::add);
     ownerlessObjects(input).forEach(actions::add);
+    actions.addAll(new PodLabelRepair(input.names(), input.state()).actions());
     PvcTemplates.all(input)
         .flatMap(templates ->
             templates.updatesOf(

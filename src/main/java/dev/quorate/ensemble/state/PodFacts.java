@@ -150,6 +150,8 @@ public record PodFacts(
      * it uses DNS.
      */
     VOTER_HOST_ALIASES,
+    /** One of the labels that select the members was removed from the pod, or changed. */
+    LACKS_LABEL,
     /** The pod is from before the sync guard, so it can send a history with a gap. */
     NO_SYNC_GUARD,
     /** An active sync guard shows in the server's metrics. */

@@ -32,6 +32,7 @@ record BlockerEvents(StatusView before, StatusView after, EventCollector events)
           Reason.FOREIGN_MEMBER,
           Reason.MOVE_HELD,
           Reason.JOINING_TAKES_LONG,
+          Reason.POD_LABEL_MISSING,
           Reason.POD_REFUSED,
           Reason.RECONFIG_REFUSED,
           Reason.REPAIR_FAILED,

@@ -3,10 +3,13 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.AuthSettings;
+import dev.quorate.model.Labels;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,5 +33,53 @@ class ClusterObjectReaderTest extends ApiServerTestBase {
 
       assertThat(objects.all(PersistentVolumeClaim.class)).isEmpty();
     }
+  }
+
+  @Test
+  void podWithoutLabelsIsFoundUnlessItIsNotAMember() {
+    var names = Ensembles.of(3).inNamespace("default").build().names();
+    var set = createStatefulSet("zk");
+    var revision = "annotations: {%s: abc}".formatted(Labels.REVISION);
+    createPod("name: zk-0, " + revision);
+    createPod("name: zk-1, " + revision + ", " + ownedBy(set));
+    createPod("name: zk-2, " + revision + ", " + ownedBy(createStatefulSet("other")));
+    createPod("name: zk-3");
+
+    try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+      var objects =
+          new ClusterObjectReader(executor)
+              .withUncachedPods(new LiveObjects("zk", List.of(set)), names, client);
+
+      assertThat(objects.all(Pod.class))
+          .extracting(pod -> pod.getMetadata().getName())
+          .containsExactly("zk-0", "zk-1");
+    }
+  }
+
+  private StatefulSet createStatefulSet(String name) {
+    var yaml =
+        """
+        metadata: {name: %s, labels: {%s: zk}}
+        spec:
+          replicas: 4
+          selector: {matchLabels: {app: main}}
+          template: {metadata: {labels: {app: main}}, spec: {containers: [{name: main, image: main}]}}
+        """;
+    return client.resource(Yaml.parse(StatefulSet.class, yaml, name, Labels.CLUSTER)).create();
+  }
+
+  private static String ownedBy(StatefulSet set) {
+    return "ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: %s, uid: '%s', controller: true}]"
+        .formatted(set.getMetadata().getName(), set.getMetadata().getUid());
+  }
+
+  private void createPod(String metadata) {
+    client
+        .resource(
+            Yaml.parse(
+                Pod.class,
+                "{metadata: {%s}, spec: {containers: [{name: main, image: main}]}}",
+                metadata))
+        .create();
   }
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 
 /**
  * Makes an existing object a part of the ensemble. A pod or PVC of a different operator or a Helm
- * chart ({@code spec.adopt}) gets this operator's labels. Any other object has lost its owner, and
- * gets the {@code ZookeeperCluster} as its owner.
+ * chart ({@code spec.adopt}) gets this operator's labels, as does a member's pod that has lost one.
+ * Any other object has lost its owner, and gets the {@code ZookeeperCluster} as its owner.
  */
 public record ObjectAdopter(KubernetesClient client, Ensemble ensemble) {
 
