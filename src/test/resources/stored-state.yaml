@@ -611,6 +611,12 @@
       writers: [MembershipConfigMap]
       readers: [MembershipReader, VersionRules]
       ifLost: Written again when a member responds. Until then, the upgrade path is not checked.
+    - name: awaits-second-voter
+      object: "`<name>-membership`"
+      meaning: A new ensemble has one voter only because it restores `spec.restoreFrom`.
+      writers: [MembershipConfigMap]
+      readers: [MembershipReader, NewHistoryProgress]
+      ifLost: Written again until the first quorum. After that, the second voter waits for an approval or a maintenance window.
     - name: admin-address
       object: "`<name>-membership`"
       meaning: The AdminServer listens only on loopback by default.

@@ -19,6 +19,9 @@ public final class RecordKeys {
    */
   public static final String HISTORY = "history";
 
+  /** A new ensemble restores {@code spec.restoreFrom}, and has yet to get its second voter. */
+  public static final String AWAITS_SECOND_VOTER = "awaits-second-voter";
+
   /**
    * The AdminServer address that the ensemble was created with. Absent if the AdminServer was
    * reachable from other pods at that time.

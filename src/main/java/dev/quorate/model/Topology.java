@@ -85,6 +85,7 @@ public record Topology(
    * @param history the ID of the history (one lineage of the ensemble's data) that volumes must
    *     belong to; empty until a recovery or in-place restore starts a new one
    * @param restoring whether an in-place restore is in progress
+   * @param awaitsSecondVoter whether a new ensemble has one voter only because it restores a backup
    * @param previousVersion the version to return to if the desired one is withdrawn; empty once the
    *     desired one stays
    * @param lastRunningVersion the oldest ZooKeeper version among the members when a member last
@@ -94,13 +95,20 @@ public record Topology(
   public record StoredData(
       Optional<String> history,
       boolean restoring,
+      boolean awaitsSecondVoter,
       Optional<ZooKeeperVersion> previousVersion,
       Optional<ZooKeeperVersion> lastRunningVersion,
       boolean needsEmptyConfirmation,
       MemberRecords memberRecords) {
     public static final StoredData UNKNOWN =
         new StoredData(
-            Optional.empty(), false, Optional.empty(), Optional.empty(), false, MemberRecords.NONE);
+            Optional.empty(),
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            MemberRecords.NONE);
   }
 
   /** Returns a copy whose PDB allows no eviction of a voter. */

@@ -287,6 +287,7 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
                     true,
                     Optional.empty(),
                     false,
+                    false,
                     RecordedMembership.FALLBACK_VERSION,
                     Optional.empty(),
                     Optional.empty(),

@@ -27,6 +27,7 @@ public final class RecordedMemberships {
         servers,
         formed,
         history,
+        false,
         adminOnLoopback,
         RecordedMembership.FALLBACK_VERSION,
         Optional.empty(),

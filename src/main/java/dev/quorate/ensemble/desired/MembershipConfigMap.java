@@ -38,6 +38,9 @@ final class MembershipConfigMap {
         .lastRunningVersion()
         .ifPresent(version -> data.put(RecordKeys.RAN, version.toString()));
     topology.data().history().ifPresent(marker -> data.put(RecordKeys.HISTORY, marker));
+    if (topology.data().awaitsSecondVoter()) {
+      data.put(RecordKeys.AWAITS_SECOND_VOTER, "true");
+    }
     if (topology.data().needsEmptyConfirmation()) {
       data.put(RecordKeys.CONFIRM_EMPTY, "true");
     }

@@ -43,6 +43,7 @@ final class MembershipReader {
                 servers,
                 Boolean.parseBoolean(data.getOrDefault(RecordKeys.FORMED, "")),
                 Optional.ofNullable(data.get(RecordKeys.HISTORY)),
+                Boolean.parseBoolean(data.getOrDefault(RecordKeys.AWAITS_SECOND_VOTER, "")),
                 AdminServerAddress.LOOPBACK.equals(data.get(RecordKeys.ADMIN_ADDRESS)),
                 ZooKeeperVersion.parse(data.getOrDefault(RecordKeys.VERSION, ""))
                     .orElse(RecordedMembership.FALLBACK_VERSION),

@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param history ID of the history (one lineage of the ensemble's data) that volumes must belong
  *     to; empty until a recovery or in-place restore starts a new one
+ * @param awaitsSecondVoter whether a new ensemble has one voter only because it restores a backup
  * @param adminOnLoopback whether the ensemble was created with AdminServers that listen only on the
  *     loopback interface
  * @param version the ZooKeeper version that was last desired
@@ -25,6 +26,7 @@ public record RecordedMembership(
     List<ServerLine> servers,
     boolean formed,
     Optional<String> history,
+    boolean awaitsSecondVoter,
     boolean adminOnLoopback,
     ZooKeeperVersion version,
     Optional<ZooKeeperVersion> previousVersion,

@@ -53,6 +53,7 @@ class ConnectionAddressesTest {
         new Topology.StoredData(
             Optional.empty(),
             false,
+            false,
             Optional.empty(),
             topology.data().lastRunningVersion(),
             false,

@@ -152,6 +152,7 @@ public record DesiredResourcesCase(Path folder) {
         new Topology.StoredData(
             Optional.empty(),
             false,
+            false,
             Optional.empty(),
             formed.data().lastRunningVersion(),
             false,

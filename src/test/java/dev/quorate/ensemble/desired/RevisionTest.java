@@ -91,6 +91,7 @@ class RevisionTest {
         new Topology.StoredData(
             Optional.of("zk-1 first"),
             false,
+            false,
             Optional.empty(),
             formed.data().lastRunningVersion(),
             false,

@@ -33,6 +33,7 @@ class AssignedUidPolicyTest {
                         List.of(),
                         formed,
                         Optional.empty(),
+                        false,
                         true,
                         RecordedMembership.FALLBACK_VERSION,
                         Optional.empty(),

@@ -1,8 +1,11 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.RecordedMembership;
+import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.Role;
 import java.util.Optional;
 
@@ -61,6 +64,28 @@ final class NewHistoryProgress {
         .filter(request ->
             hasStarted(request, state) ? !state.quorum().isAvailable() : isStopped(state))
         .isPresent();
+  }
+
+  /**
+   * Whether a new ensemble has one voter only because it restores {@code spec.restoreFrom}. That
+   * restore has no request, so the membership ConfigMap carries this fact past the first quorum.
+   * Like a request, it expires, because it holds back restarts that the second voter may need.
+   */
+  static boolean awaitsSecondVoterOfNewEnsemble(
+      Ensemble ensemble, ObservedState state, FormationState formationState) {
+    if (ensemble.voters() == 1) {
+      return false;
+    }
+    if (!formationState.isFormed()) {
+      return ensemble.requests().restore().isPresent();
+    }
+    return state.knownMembership().filter(RecordedMembership::awaitsSecondVoter).isPresent()
+        && state.quorum().config().ifKnown().stream()
+            .allMatch(config -> config.voters().size() == 1)
+        && state
+            .pods()
+            .flatMap(pod -> pod.readiness().readySince().stream())
+            .noneMatch(since -> state.now().isAfter(RequestExpiry.after(since)));
   }
 
   private static boolean isStopped(ObservedState state) {

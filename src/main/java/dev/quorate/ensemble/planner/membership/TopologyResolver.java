@@ -105,6 +105,7 @@ public final class TopologyResolver {
             // start.
             state.history().filter(_ -> formationState.isFormed()),
             NewHistoryProgress.isRestoring(ensemble, state),
+            NewHistoryProgress.awaitsSecondVoterOfNewEnsemble(ensemble, state, formationState),
             new PinnedVersion(state, ensemble.names()).previousOf(ensemble.version()),
             state.lastKnownVersion(),
             asksIfEmpty,

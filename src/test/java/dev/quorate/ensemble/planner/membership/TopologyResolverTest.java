@@ -134,6 +134,7 @@ class TopologyResolverTest {
             List.of(),
             true,
             Optional.empty(),
+            false,
             true,
             RecordedMembership.FALLBACK_VERSION,
             Optional.empty(),

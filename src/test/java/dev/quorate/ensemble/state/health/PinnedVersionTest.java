@@ -205,6 +205,7 @@ class PinnedVersionTest {
             List.of(),
             true,
             Optional.empty(),
+            false,
             true,
             version,
             previous,
