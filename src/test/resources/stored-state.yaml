@@ -275,11 +275,11 @@
         the voters come from the spec.
     - name: left
       object: data and log PVC
-      meaning: The configuration version in which the member had been removed.
+      meaning: The configuration version in which the member had been removed, or its join canceled.
       writers: [PvcRecords]
       readers: [DataPvcReader, zookeeper-protection.yaml]
       ifLost: >-
-        Not written again on the data PVC, so deletion protection applies to it. The membership list still keeps the member from
+        Written again while there is a leader, unless the spec needs the member. The membership list still keeps the member from
         using that data.
     - name: layout
       object: data PVC

@@ -31,7 +31,7 @@ public record DataPvcFacts(
    * @param members the voters of that configuration; without such a record, the voters that were
    *     allowed to bootstrap
    * @param leftVersion version (hex) of the dynamic configuration that no longer contained the
-   *     member; empty while the member is configured, and for a volume that never had data
+   *     member; empty while the member is configured or joining
    * @param restoreFrom the record of the {@code spec.restoreFrom} that the PVC was last used with;
    *     empty for none
    * @param joinedPodUid UID of the pod in which the member joined the running ensemble

@@ -109,6 +109,33 @@ class ScaledDownPvcsTest {
   }
 
   @Test
+  void pvcsOfAMemberThatNeverJoinedAreMarkedOnceTheScaleUpIsCanceled() {
+    var canceled = ObservedStates.healthy(3).replicas(3).podMissing(4).emptyPvc(4);
+
+    assertThat(markedAsLeft(Ensembles.of(3), canceled)).containsExactly("data-zk-3");
+    assertThat(markedAsLeft(Ensembles.of(5), canceled)).isEmpty();
+    assertThat(markedAsLeft(Ensembles.of(3), canceled.replicas(4))).isEmpty();
+  }
+
+  /** A storage quota can admit the log PVC and reject the larger data PVC. */
+  @Test
+  void logPvcWithoutADataPvcIsMarkedOnceTheScaleUpIsCanceled() {
+    var canceled = ObservedStates.healthy(3).object(object(PVC, "datalog-zk-3"));
+
+    assertThat(markedAsLeft(Ensembles.of(3), canceled)).containsExactly("datalog-zk-3");
+    assertThat(markedAsLeft(Ensembles.of(5), canceled)).isEmpty();
+  }
+
+  private static List<String> markedAsLeft(Ensembles ensemble, ObservedStates states) {
+    return actions(ensemble, states).stream()
+        .filter(Action.AnnotatePvc.class::isInstance)
+        .map(Action.AnnotatePvc.class::cast)
+        .filter(action -> action.annotations().containsKey(Labels.LEFT))
+        .map(Action.AnnotatePvc::pvc)
+        .toList();
+  }
+
+  @Test
   void pausedEnsembleReportsABlockingPdbAndAStatefulSetThatDeletesPvcs() {
     var states =
         ObservedStates.healthy(3)

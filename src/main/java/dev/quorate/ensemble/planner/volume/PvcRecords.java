@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.RepairMark;
 import dev.quorate.model.DataLayout;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberMount;
@@ -140,15 +141,22 @@ public final class PvcRecords {
 
   /**
    * Marks the PVCs of members that have left, so that their data is never treated as current again
-   * (invariant I7).
+   * (invariant I7). The mark also ends the deletion protection, so the PVCs of a canceled scale-up
+   * get it too.
    */
   private static List<Action.AnnotatePvc> departureRecords(PlanInput input, QuorumConfig config) {
     return input.state().members().values().stream()
         .filter(member -> config.server(member.id()).isEmpty())
         .flatMap(member -> desiredPvcFacts(input, member).stream())
-        .filter(DataPvcFacts::hasFormed)
+        .filter(pvc -> pvc.hasFormed() || isFromCanceledJoin(input, pvc))
         .map(pvc -> annotate(pvc, Map.of(Labels.LEFT, config.versionHex()), pvc.repair()))
         .toList();
+  }
+
+  private static boolean isFromCanceledJoin(PlanInput input, DataPvcFacts pvc) {
+    return pvc.records().leftVersion().isEmpty()
+        && !pvc.beingDeleted()
+        && ScaledDownPvcs.hasLeft(input, input.state().member(pvc.member()));
   }
 
   private static SortedSet<MemberId> votersNowOrNext(PlanInput input, QuorumConfig config) {
@@ -225,17 +233,29 @@ public final class PvcRecords {
    * policy sees only the PVC that is being deleted.
    */
   public static List<Action> forLogPvcs(PlanInput input) {
-    return input
-        .state()
-        .dataPvcs()
-        .flatMap(data -> copyLeftAnnotation(input, data).stream())
-        .toList();
+    var copies =
+        input
+            .state()
+            .dataPvcs()
+            .flatMap(
+                data -> markLogPvc(input, data.member(), data.records().leftVersion()).stream());
+    return Stream.concat(copies, markLogPvcsWithoutData(input)).toList();
   }
 
-  private static Optional<Action> copyLeftAnnotation(PlanInput input, DataPvcFacts data) {
-    var left = data.records().leftVersion();
+  /** A storage quota can admit the log PVC of a new voter, and reject its larger data PVC. */
+  private static Stream<Action> markLogPvcsWithoutData(PlanInput input) {
+    var version = input.quorum().config().ifKnown().map(QuorumConfig::versionHex);
+    return input.names().firstVoterIds(Ensemble.MAX_VOTERS).stream()
+        .map(input.state()::member)
+        .filter(member -> version.isPresent() && member.pvc().isEmpty())
+        .filter(member -> ScaledDownPvcs.hasLeft(input, member))
+        .flatMap(member -> markLogPvc(input, member.id(), version).stream());
+  }
+
+  private static Optional<Action> markLogPvc(
+      PlanInput input, MemberId member, Optional<String> left) {
     var annotations = left.map(version -> Map.of(Labels.LEFT, version)).orElse(Map.of());
-    var name = input.names().pvc(MemberMount.DATALOG.volume(), data.member());
+    var name = input.names().pvc(MemberMount.DATALOG.volume(), member);
     return input
         .state()
         .findObject("PersistentVolumeClaim", name)

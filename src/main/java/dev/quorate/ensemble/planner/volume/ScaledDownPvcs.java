@@ -34,7 +34,8 @@ public final class ScaledDownPvcs {
         .toList();
   }
 
-  private static boolean hasLeft(PlanInput input, ObservedMember member) {
+  /** Whether the member has no pod, and neither the spec nor the membership gives it one. */
+  static boolean hasLeft(PlanInput input, ObservedMember member) {
     var id = member.id();
     return member.pod().isEmpty()
         && !input.state().isWithinReplicas(id)
