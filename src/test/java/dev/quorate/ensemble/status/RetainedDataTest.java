@@ -149,6 +149,23 @@ class RetainedDataTest {
                 .containsKeys(Labels.FORMED, Labels.MEMBERS));
   }
 
+  /** The CRD rejects the edit that would make the spec fit. */
+  @Test
+  void orphanedStatefulSetWithOtherVolumesNeedsANewResource() {
+    var orphan = new LiveObjectBuilder("StatefulSet", "zk").controllerUid(Optional.empty()).build();
+    var states = ObservedStates.healthy(3).object(orphan);
+
+    assertThat(status(WITH_LOG, states).blocked())
+        .singleElement()
+        .satisfies(blocked -> {
+          assertThat(blocked.reason()).isEqualTo("RetainedDataMismatch");
+          assertThat(blocked.message())
+              .contains("kubectl delete zkc zk", "--cascade=orphan", "without spec.storage.log");
+        });
+    assertThat(new PlannerFixture().plan(WITH_LOG, states).actions()).isEmpty();
+    assertStarts(WITHOUT_LOG, states);
+  }
+
   private static Ensembles withLog(Ensembles ensembles) {
     var storage = Ensembles.persistent("1Gi");
     return ensembles.storage(

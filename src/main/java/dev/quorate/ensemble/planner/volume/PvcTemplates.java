@@ -93,6 +93,22 @@ public record PvcTemplates(
                     specField(), size(find(live, MemberMount.DATALOG.volume()).orElseThrow())));
   }
 
+  /** Returns a phrase such as "without spec.storage.log" for a spec that fits the live layout. */
+  Optional<String> findNeededSetting() {
+    if (findLayoutViolations().isEmpty()) {
+      return Optional.empty();
+    }
+    if (live.isEmpty()) {
+      return Optional.of("with %s.type: Ephemeral".formatted(specField()));
+    }
+    String log =
+        find(live, MemberMount.DATALOG.volume())
+            .map(template -> "with %s.log: {size: %s}".formatted(specField(), size(template)))
+            .orElse("without %s.log".formatted(specField()));
+    return Optional.of(
+        desired.isEmpty() ? "with %s.type: Persistent and %s".formatted(specField(), log) : log);
+  }
+
   /** Whether a new PVC would get a different storage class or other settings than the spec has. */
   boolean hasCreationSettingChanged() {
     return pairs()

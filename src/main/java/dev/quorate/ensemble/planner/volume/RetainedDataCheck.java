@@ -21,13 +21,45 @@ public final class RetainedDataCheck {
   /** Returns the reason why no member may start; empty if the spec fits the data. */
   public static List<Blocker> findBlockers(PlanInput input) {
     if (input.state().statefulSet(Role.VOTER).isPresent()) {
-      return List.of();
+      return hasOrphanedStatefulSet(input) ? findBlockersForOrphans(input) : List.of();
     }
     var retained = RetainedPvcs.of(input);
     var needed = findNeededSettings(input, retained);
     return needed.isEmpty()
         ? List.of()
         : List.of(Blocker.of(Reason.RETAINED_DATA_MISMATCH, describe(input, retained, needed)));
+  }
+
+  private static boolean hasOrphanedStatefulSet(PlanInput input) {
+    return input
+        .state()
+        .findObject("StatefulSet", input.names().votersStatefulSet())
+        .filter(set -> set.managed() && set.controllerUid().isEmpty())
+        .isPresent();
+  }
+
+  /**
+   * After {@code kubectl delete --cascade=orphan}, the StatefulSets show the storage of both roles.
+   * The CRD rejects the edit that would make the spec fit, so the remedy is a new resource.
+   */
+  private static List<Blocker> findBlockersForOrphans(PlanInput input) {
+    var needed = new ArrayList<String>();
+    PvcTemplates.all(input).forEach(set -> set.findNeededSetting().ifPresent(needed::add));
+    needed.addAll(findNeededIdentity(input, RetainedPvcs.of(input)));
+    if (needed.isEmpty()) {
+      return List.of();
+    }
+    var names = input.names();
+    String message =
+        ("the operator changes no member, because the spec does not fit the members and the data"
+                + " that an earlier ensemble has left. To use them, delete this ZookeeperCluster"
+                + " (%s), which keeps the members and their PVCs, and apply it again %s.")
+            .formatted(
+                ShellLine.format(
+                    "kubectl delete zkc %s -n %s --cascade=orphan",
+                    names.cluster(), names.namespace()),
+                String.join(" and ", needed));
+    return List.of(Blocker.of(Reason.RETAINED_DATA_MISMATCH, message));
   }
 
   /** Returns phrases such as "with spec.firstServerId: 4" for the settings that differ. */
@@ -43,6 +75,14 @@ public final class RetainedDataCheck {
                 ? "with spec.storage.log" + describeLogSize(retained)
                 : "without spec.storage.log")
         .ifPresent(needed::add);
+    needed.addAll(findNeededIdentity(input, retained));
+    return needed;
+  }
+
+  /** Returns the phrases for the settings that decide a member's ID, name and directory. */
+  private static List<String> findNeededIdentity(PlanInput input, RetainedPvcs retained) {
+    var desired = DataLayout.of(input.ensemble());
+    List<String> needed = new ArrayList<>();
     findDifferent(desired.firstServerId(), retained.firstServerIds())
         .map(id -> "with spec.firstServerId: " + id)
         .ifPresent(needed::add);
