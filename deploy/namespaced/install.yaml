@@ -3171,8 +3171,10 @@ spec:
                       whenDeleted:
                         description: 'What happens to the PVCs when you delete the
                           ZookeeperCluster: Retain keeps them, Delete deletes them
-                          with their data. Default: Retain. Changing this field takes
-                          effect without a restart.'
+                          with their data. Deleting only a StatefulSet keeps them.
+                          A change to Retain also applies while the spec is paused
+                          or rejected; a change to Delete waits. Default: Retain.
+                          Changing this field takes effect without a restart.'
                         enum:
                         - Delete
                         - Retain
@@ -3497,6 +3499,13 @@ spec:
                       description: Time when the change was applied (RFC 3339).
                       type: string
                   type: object
+                type: array
+              deletesPvcsOf:
+                description: 'The roles, voter and observer, for which whenDeleted:
+                  Delete is in effect. Absent if deleting this resource keeps all
+                  PVCs.'
+                items:
+                  type: string
                 type: array
               endpoint:
                 description: Address for clients, as host:port.
@@ -5647,6 +5656,10 @@ spec:
                     time:
                       type: string
                   type: object
+                type: array
+              deletesPvcsOf:
+                items:
+                  type: string
                 type: array
               endpoint:
                 type: string

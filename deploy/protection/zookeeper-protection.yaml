@@ -55,6 +55,53 @@ spec:
     objectSelector:
       matchLabels: {app.kubernetes.io/managed-by: Helm}
 ---
+# Protects the PVCs until the operator has applied a change to whenDeleted: Retain. This policy exempts no account, and ignores
+# allow-deletion. It reads the status instead of the PVCs, because the API server stops updating params of a built-in kind
+# once their policy has been uninstalled, until it restarts.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-retained-pvcs
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [zookeeper.quorate.dev], apiVersions: ["*"], operations: [DELETE], resources: [zookeeperclusters]}
+  variables:
+    - name: voters
+      expression: oldObject.?spec.?storage.?retention.?whenDeleted.orValue('Retain')
+    - name: observers
+      expression: oldObject.?spec.?observers.?storage.?retention.?whenDeleted.orValue(variables.voters)
+  validations:
+    - expression: >-
+        oldObject.?status.?deletesPvcsOf.orValue([]).all(role,
+        (role == 'observer' ? variables.observers : variables.voters) == 'Delete')
+        || request.options.?propagationPolicy.orValue('') == 'Orphan' || has(oldObject.metadata.deletionTimestamp)
+        || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
+      messageExpression: >-
+        'whenDeleted: Retain is not in effect yet, so this would delete PVCs; try again when the operator has applied it.'
+        + ' To delete only the resource, and keep its PVCs and running members, run: kubectl delete zkc '
+        + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace + ' --cascade=orphan'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-retained-pvcs
+spec:
+  policyName: zookeeper-protect-retained-pvcs
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-retained-pvcs-helm-warning
+spec:
+  policyName: zookeeper-protect-retained-pvcs
+  validationActions: [Warn]
+  matchResources:
+    objectSelector:
+      matchLabels: {app.kubernetes.io/managed-by: Helm}
+---
 # Protects an ensemble's namespace, PVCs and StatefulSets. The policy is evaluated once for each ensemble of the namespace,
 # which it gets as params.
 apiVersion: admissionregistration.k8s.io/v1

@@ -3,8 +3,8 @@ conditions:
 - type: "Ready"
   status: "False"
   reason: "Paused"
-  message: "spec.paused is true, so the operator changes nothing; no member reports\
-    \ that it is the leader"
+  message: "spec.paused is true, so the operator changes nothing, except to retain\
+    \ PVCs; no member reports that it is the leader"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "QuorumAvailable"
@@ -35,7 +35,8 @@ conditions:
 - type: "Paused"
   status: "True"
   reason: "Paused"
-  message: "spec.paused is true, so the operator changes nothing"
+  message: "spec.paused is true, so the operator changes nothing, except to retain\
+    \ PVCs"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 replicas: 1

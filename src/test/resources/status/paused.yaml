@@ -3,8 +3,8 @@ conditions:
 - type: "Ready"
   status: "False"
   reason: "Paused"
-  message: "spec.paused is true, so the operator changes nothing; 3 of 3 voters synced,\
-    \ majority is 2, may lose 1"
+  message: "spec.paused is true, so the operator changes nothing, except to retain\
+    \ PVCs; 3 of 3 voters synced, majority is 2, may lose 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "UpToDate"
@@ -17,7 +17,8 @@ conditions:
 - type: "Paused"
   status: "True"
   reason: "Paused"
-  message: "spec.paused is true, so the operator changes nothing"
+  message: "spec.paused is true, so the operator changes nothing, except to retain\
+    \ PVCs"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 rollout: null

@@ -18,7 +18,7 @@ metadata:
     uid: "6f0c1d3e-0000-4000-8000-000000000001"
 spec:
   persistentVolumeClaimRetentionPolicy:
-    whenDeleted: "Delete"
+    whenDeleted: "Retain"
     whenScaled: "Retain"
   podManagementPolicy: "Parallel"
   replicas: 3

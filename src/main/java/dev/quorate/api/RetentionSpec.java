@@ -7,7 +7,9 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 public record RetentionSpec(
     @JsonPropertyDescription(
             "What happens to the PVCs when you delete the ZookeeperCluster: Retain keeps them,"
-                + " Delete deletes them with their data. Default: Retain.")
+                + " Delete deletes them with their data. Deleting only a StatefulSet keeps them."
+                + " A change to Retain also applies while the spec is paused or rejected; a change"
+                + " to Delete waits. Default: Retain.")
         @Change(Cost.LIVE)
         RetentionPolicy whenDeleted,
     @JsonPropertyDescription(

@@ -58,12 +58,67 @@ public record ZookeeperClusterStatus(
     @JsonPropertyDescription("Expected write pause and duration of changes, with the current data.")
         EstimatesStatus estimates,
     @JsonPropertyDescription("SASL stage and Kerberos names. Absent if SASL is disabled.")
-        SaslStatus sasl) {
+        SaslStatus sasl,
+    @JsonPropertyDescription(
+            "The roles, voter and observer, for which whenDeleted: Delete is in effect. Absent if"
+                + " deleting this resource keeps all PVCs.")
+        List<String> deletesPvcsOf) {
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperClusterStatus> {
     Reader() {
       super(ZookeeperClusterStatus.class);
     }
+  }
+
+  /** Creates a status without {@code deletesPvcsOf}. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public ZookeeperClusterStatus(
+      Long observedGeneration,
+      List<Condition> conditions,
+      Integer replicas,
+      Integer readyReplicas,
+      String ready,
+      String selector,
+      String version,
+      String endpoint,
+      TlsStatus tls,
+      FormedStatus formed,
+      QuorumStatus quorum,
+      List<LeaderStatus> leaderHistory,
+      List<ConfigurationChangeStatus> configurationHistory,
+      List<MemberStatus> members,
+      RolloutStatus rollout,
+      PlanStatus plan,
+      List<BlockedStatus> blocked,
+      List<ProblemStatus> problems,
+      List<AdvisoryStatus> advisories,
+      OperatorStatus operator,
+      EstimatesStatus estimates,
+      SaslStatus sasl) {
+    this(
+        observedGeneration,
+        conditions,
+        replicas,
+        readyReplicas,
+        ready,
+        selector,
+        version,
+        endpoint,
+        tls,
+        formed,
+        quorum,
+        leaderHistory,
+        configurationHistory,
+        members,
+        rollout,
+        plan,
+        blocked,
+        problems,
+        advisories,
+        operator,
+        estimates,
+        sasl,
+        null);
   }
 
   /** Creates a status without {@code estimates} and {@code sasl}. */
@@ -204,16 +259,21 @@ public record ZookeeperClusterStatus(
 
   /** Returns a copy without {@code operator}. */
   public ZookeeperClusterStatus withoutOperator() {
-    return copyWith(null, estimates);
+    return copyWith(null, estimates, deletesPvcsOf);
   }
 
   /** Returns a copy without {@code estimates}. */
   public ZookeeperClusterStatus withoutEstimates() {
-    return copyWith(operator, null);
+    return copyWith(operator, null, deletesPvcsOf);
+  }
+
+  /** Returns a copy without {@code deletesPvcsOf}. */
+  public ZookeeperClusterStatus withoutDeletesPvcsOf() {
+    return copyWith(operator, estimates, null);
   }
 
   private ZookeeperClusterStatus copyWith(
-      OperatorStatus newOperator, EstimatesStatus newEstimates) {
+      OperatorStatus newOperator, EstimatesStatus newEstimates, List<String> newDeletesPvcsOf) {
     return new ZookeeperClusterStatus(
         observedGeneration,
         conditions,
@@ -236,6 +296,7 @@ public record ZookeeperClusterStatus(
         advisories,
         newOperator,
         newEstimates,
-        sasl);
+        sasl,
+        newDeletesPvcsOf);
   }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestInstance;
 
 /**
  * After volume expansion has recreated the StatefulSet, the real Kubernetes controllers adopt the
- * existing pods and PVCs. This must work with the shipped permissions, even if PVCs are configured
- * to be deleted with their StatefulSet.
+ * existing pods. This must work with the shipped permissions, even if PVCs are configured to be
+ * deleted with the ensemble.
  */
 @Tag("apiserver")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,7 +55,10 @@ class VolumeExpansionApiServerIT {
       assertThat(statefulSet().getMetadata().getUid()).isNotEqualTo(oldUid);
       assertThat(size(statefulSet().getSpec().getVolumeClaimTemplates().getFirst()))
           .isEqualTo("2Gi");
-      assertThat(ownerUids()).containsExactly(statefulSet().getMetadata().getUid());
+      var metadata = statefulSet().getMetadata();
+      assertThat(ownerUids(Pod.class)).containsExactly(metadata.getUid());
+      assertThat(ownerUids(PersistentVolumeClaim.class))
+          .containsExactly(metadata.getOwnerReferences().getFirst().getUid());
     });
     assertThat(uids()).isEqualTo(uids).hasSize(6);
     assertThat(objectsOfType(PersistentVolumeClaim.class))
@@ -88,10 +91,8 @@ class VolumeExpansionApiServerIT {
     return uids;
   }
 
-  /** Returns the UIDs of the StatefulSets that own a pod or a PVC. */
-  private List<String> ownerUids() {
-    return List.of(Pod.class, PersistentVolumeClaim.class).stream()
-        .flatMap(type -> objectsOfType(type).stream())
+  private List<String> ownerUids(Class<? extends HasMetadata> type) {
+    return objectsOfType(type).stream()
         .flatMap(object ->
             object.getMetadata().getOwnerReferences().stream().map(OwnerReference::getUid))
         .distinct()

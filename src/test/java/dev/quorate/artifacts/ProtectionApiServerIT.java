@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.apiserver.ControlPlane;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -199,6 +200,76 @@ class ProtectionApiServerIT {
     kubectl.runOrFail("", "delete", "namespace", "old", "--wait=false");
 
     Eventually.passes(() -> assertThat(delete("zkc,statefulset --all -n old").exitCode()).isZero());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kept      | Retain | null     | null                 | true
+          deleted   | Delete | null     | ["voter","observer"] | true
+          mixed     | Retain | "Delete" | ["observer"]         | true
+          voters    | Retain | "Delete" | ["voter","observer"] | false
+          observers | Delete | "Retain" | ["voter","observer"] | false
+          inherited | Retain | null     | ["observer"]         | false
+          """)
+  void deletionWaitsUntilRetainIsInEffect(
+      String namespace, String voters, String observers, String inEffect, boolean isAllowed) {
+    createEnsembleThatDeletesPvcs(namespace, inEffect);
+    var spec =
+        """
+        {"spec": {
+          "storage": {"retention": {"whenDeleted": "%s"}},
+          "observers": {"storage": {"data": {"size": "1Gi"}, "retention": {"whenDeleted": %s}}}}}
+        """
+            .formatted(voters, observers);
+    kubectl.runOrFail("", "patch", "zkc/zk", "-n", namespace, "--type=merge", "-p", spec);
+
+    for (String option : List.of("--cascade=background", "--cascade=foreground", "--as=" + FLUX)) {
+      var output = delete("zkc zk --dry-run=server -n %s %s".formatted(namespace, option));
+      assertThat(output.exitCode() == 0).as(output.text()).isEqualTo(isAllowed);
+    }
+  }
+
+  @Test
+  void pendingRetainHasAWayOutAlsoAfterThePoliciesWereReinstalled() {
+    kubectl.runOrFail("", "delete", "-k", "deploy/protection");
+    Eventually.passes(
+        () -> assertThat(delete("zkc zk -n shop --dry-run=server").exitCode()).isZero());
+    kubectl.runOrFail("", "apply", "-k", "deploy/protection");
+    createEnsembleThatDeletesPvcs("pending", "[\"voter\"]");
+
+    var rejection = delete("zkc zk -n pending").text().strip();
+
+    assertThat(rejection).contains("Retain is not in effect");
+    var command = rejection.replaceFirst("(?s).*run: kubectl delete ", "");
+    assertThat(delete(command).exitCode()).isZero();
+  }
+
+  @Test
+  void pendingRetainDoesNotBlockATerminatingNamespace() {
+    createEnsembleThatDeletesPvcs("closing", "[\"voter\"]");
+    Eventually.passes(() -> kubectl.runOrFail("", "delete", "namespace/closing", "--wait=false"));
+
+    Eventually.passes(() -> assertThat(delete("zkc --all -n closing").exitCode()).isZero());
+  }
+
+  /** The spec has the default, Retain, and the annotation allows the deletion. */
+  private void createEnsembleThatDeletesPvcs(String namespace, String roles) {
+    createEnsemble(namespace, true);
+    kubectl.runOrFail("", "annotate", "zkc/zk", "-n", namespace, ALLOW);
+    var status = "{\"status\":{\"deletesPvcsOf\":%s}}".formatted(roles);
+    kubectl.runOrFail(
+        "",
+        "patch",
+        "zkc/zk",
+        "-n",
+        namespace,
+        "--subresource=status",
+        "--type=merge",
+        "-p",
+        status);
   }
 
   @Test

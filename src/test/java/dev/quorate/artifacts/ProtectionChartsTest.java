@@ -30,12 +30,13 @@ class ProtectionChartsTest {
 
     var shipped = policies(Kustomize.build(Path.of("deploy/protection")));
     assertThat(shipped)
-        .hasSize(10)
+        .hasSize(11)
         .isEqualTo(policies(render(Chart.QUORATE, "{}")))
         .isEqualTo(policies(render(Chart.CRDS, "{}")));
     assertThat(policies(render(Chart.QUORATE, "crds: {keep: false, protection: {exempt: []}}")))
-        .hasSize(9)
+        .hasSize(10)
         .filteredOn(policy -> !policy.contains("migrated-to") && !policy.contains("force:true"))
+        .filteredOn(policy -> !policy.contains("deletesPvcsOf"))
         .allMatch(policy -> policy.contains("usernamein[]"));
     assertThat(policies(render(Chart.QUORATE, "crds: {enabled: false}"))).isEmpty();
   }

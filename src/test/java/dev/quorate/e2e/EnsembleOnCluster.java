@@ -65,12 +65,25 @@ final class EnsembleOnCluster {
    * status alone can be stale right after a fault.
    */
   void awaitReady() {
-    cluster.await(name + " is Ready", namespace, this::isReady);
+    awaitReadyWithObservers(0);
   }
 
-  private boolean isReady() {
+  void awaitReadyWithObservers(int observers) {
+    cluster.await(name + " is Ready", namespace, () -> isReady(observers));
+  }
+
+  private boolean isReady(int observers) {
     var resource = resource().get();
-    return ReportedStatus.of(resource).isReady() && servingCount() == resource.getSpec().replicas();
+    return ReportedStatus.of(resource).isReady()
+        && servingCount() == resource.getSpec().replicas() + observers;
+  }
+
+  /** Waits until the status describes the current spec. */
+  void awaitObservedGeneration() {
+    long generation = resource().get().getMetadata().getGeneration();
+    cluster.await(
+        namespace,
+        () -> assertThat(resource().get().getStatus().observedGeneration()).isEqualTo(generation));
   }
 
   /** Pauses and resumes the ensemble, which proves that the operator has reconciled it. */
@@ -117,17 +130,26 @@ final class EnsembleOnCluster {
   }
 
   List<String> pvcNames() {
+    return pvcs().stream().map(c -> c.getMetadata().getName()).sorted().toList();
+  }
+
+  /** Returns the name and UID of each PVC that is not being deleted. */
+  List<String> livePvcs() {
+    return pvcs().stream()
+        .filter(pvc -> !pvc.isMarkedForDeletion())
+        .map(pvc -> pvc.getMetadata().getName() + " " + pvc.getMetadata().getUid())
+        .sorted()
+        .toList();
+  }
+
+  private List<? extends HasMetadata> pvcs() {
     return cluster
         .client()
         .persistentVolumeClaims()
         .inNamespace(namespace)
         .withLabels(Labels.clusterSelector(name))
         .list()
-        .getItems()
-        .stream()
-        .map(c -> c.getMetadata().getName())
-        .sorted()
-        .toList();
+        .getItems();
   }
 
   /** Deletes the PVCs of a cluster that has already been deleted. */

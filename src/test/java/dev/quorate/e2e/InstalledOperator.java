@@ -99,6 +99,13 @@ final class InstalledOperator {
     awaitRolledOut();
   }
 
+  /** Sets the number of replicas, and waits until exactly that many pods exist. */
+  void scale(int replicas) {
+    cluster.kubectl("-n", namespace, "scale", DEPLOYMENT, "--replicas=" + replicas);
+    var pods = cluster.client().pods().inNamespace(namespace);
+    cluster.await(namespace, () -> assertThat(pods.list().getItems()).hasSize(replicas));
+  }
+
   /** Restarts every replica. */
   void restart() {
     cluster.kubectl("-n", namespace, "rollout", "restart", DEPLOYMENT);

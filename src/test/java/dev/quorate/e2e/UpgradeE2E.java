@@ -103,6 +103,44 @@ class UpgradeE2E {
     }
   }
 
+  /** In the release of commit a7a6ac8b, the StatefulSets own the PVCs. */
+  @Test
+  void whenDeletedMovesFromTheStatefulSetsToThePausedResourceWithoutARestart() {
+    var earlier = Path.of("target", "released-images", "a7a6ac8b.yaml");
+    assumeTrue(Files.exists(earlier), "needs dev/install/released-images a7a6ac8b");
+    try (var env = TestEnvironment.withOperatorFrom(earlier, NAMESPACE)) {
+      var zk = env.zk();
+      zk.apply(PvcRetentionE2E.MANIFEST);
+      zk.awaitReadyWithObservers(1);
+      zk.patchSpec("{\"paused\":true}");
+      zk.awaitObservedGeneration();
+      var pods = zk.podFingerprints();
+      var pvcs = zk.livePvcs();
+
+      env.operator().upgrade(CURRENT_MANIFEST);
+      var owners = "-o=jsonpath={.items[*].metadata.ownerReferences[*].kind}";
+      env.cluster()
+          .await(
+              NAMESPACE,
+              () ->
+                  assertThat(env.cluster().kubectlIn(NAMESPACE, "get", "pvc", owners).split("\\s+"))
+                      .hasSize(pvcs.size())
+                      .containsOnly("ZookeeperCluster"));
+      zk.patchSpec("{\"paused\":null}");
+      zk.awaitReadyWithObservers(1);
+      assertThat(zk.podFingerprints()).isEqualTo(pods);
+
+      var uids = zk.uids();
+      env.cluster().kubectlIn(NAMESPACE, "delete", "statefulset", "zk", "zk-observer");
+      env.cluster().await(NAMESPACE, () -> assertThat(zk.uids()).doesNotContainAnyElementsOf(uids));
+      assertThat(zk.livePvcs()).isEqualTo(pvcs);
+
+      zk.awaitReadyWithObservers(1);
+      zk.delete();
+      env.cluster().await(NAMESPACE, () -> assertThat(zk.pvcNames()).isEmpty());
+    }
+  }
+
   /** The release of commit 2f3ffc8a creates one pod at a time, and does not know the join queue. */
   @Test
   void scaleUpFinishesAfterARollbackAndAfterAnUpgrade(TestReporter reporter) throws Exception {

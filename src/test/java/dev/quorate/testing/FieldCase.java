@@ -32,6 +32,11 @@ public record FieldCase(SpecField field, JsonNode from, JsonNode to, ObjectNode 
     return field.cost().orElseThrow();
   }
 
+  /** Whether the field decides who owns the PVCs, which are not among the rendered objects. */
+  public boolean affectsPvcOwners() {
+    return field.path().endsWith("retention.whenDeleted");
+  }
+
   /** Whether the field determines the content or the issuer of certificates. */
   public boolean affectsCertificate() {
     return field.path().equals("tls.names")

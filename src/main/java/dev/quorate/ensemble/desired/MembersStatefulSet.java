@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.desired;
 
-import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.pod.JoinQueueTemplate;
 import dev.quorate.ensemble.desired.pod.MemberVolumes;
@@ -52,14 +51,13 @@ final class MembersStatefulSet {
   /**
    * Scaling never deletes a PVC: a member without a pod may still be in the ensemble, and
    * Kubernetes cannot know that. The operator itself deletes the PVCs of removed members (invariant
-   * I10).
+   * I10). Neither does deleting the StatefulSet, because {@code whenDeleted} is about the resource.
    */
   private static StatefulSetPersistentVolumeClaimRetentionPolicy retention(
       StorageSettings storageSettings) {
     return switch (storageSettings) {
-      case StorageSettings.Persistent(_, _, var retention) ->
-          new StatefulSetPersistentVolumeClaimRetentionPolicy(
-              retention.whenDeleted() == RetentionPolicy.DELETE ? "Delete" : "Retain", "Retain");
+      case StorageSettings.Persistent _ ->
+          new StatefulSetPersistentVolumeClaimRetentionPolicy("Retain", "Retain");
       case StorageSettings.Ephemeral _ -> null;
     };
   }

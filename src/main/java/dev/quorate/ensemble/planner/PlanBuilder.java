@@ -61,7 +61,7 @@ record PlanBuilder(
         Outcome.PAUSED,
         new Stage(
             Reason.PAUSED,
-            "spec.paused is true, so the operator changes nothing; "
+            "spec.paused is true, so the operator changes nothing, except to retain PVCs; "
                 + QuorumSummary.format(state.quorum())
                 + BegunRollout.describe(state)
                     .map(

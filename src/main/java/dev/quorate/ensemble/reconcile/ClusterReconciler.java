@@ -169,6 +169,10 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     var resourceNames = resourceNames(cluster);
     var previousStatus = statusStep.latest(cluster);
 
+    // First, so that nothing can keep a change to Retain from protecting the data.
+    var retention = new RetentionStep(cluster, resourceNames, context);
+    retention.runInEveryState();
+
     // 1. Observe the Kubernetes objects and the members, and record new destructive requests.
     var request = ObservationRequestReader.read(cluster, resourceNames, previousStatus);
     var observation = components.stateCollector().collect(resourceNames, request, context);
@@ -204,15 +208,24 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
                 : execute(cluster, valid, observation, plan, context);
           }
         };
+    if (result instanceof ReconcileSummary.Planned planned
+        && planned.plan().outcome() == Plan.Outcome.RULES_EVALUATED) {
+      retention.runForAppliedSpec();
+    }
     if (ReconcileGuard.wasDeleted(cluster, context)) {
       return ReconcileGuard.retrySoon();
     }
 
     // 5. Update the status and record events.
-    var status =
-        statusStep.update(cluster, previousStatus, result, diagnosis, requests.report(), context);
+    var retentionBlocker = retention.findBlocker();
+    var report = retentionBlocker.map(requests.report()::withNotice).orElseGet(requests::report);
+    var status = statusStep.update(cluster, previousStatus, result, diagnosis, report, context);
 
-    idleClusters.update(cluster, result, diagnosis, status);
+    if (retentionBlocker.isEmpty()) {
+      idleClusters.update(cluster, result, diagnosis, status);
+    } else {
+      idleClusters.remove(cluster);
+    }
     components.sampler().onReconciled(ResourceID.fromResource(cluster), result.effective(), status);
     return finish(cluster, result, previousStatus, status);
   }

@@ -98,6 +98,8 @@ final class StatusStep {
 
   private static void write(
       ZookeeperCluster cluster, ZookeeperClusterStatus status, Context<ZookeeperCluster> context) {
-    StatusReporter.applyStatus(cluster, new ZookeeperCluster(), status.withoutOperator(), context);
+    // These two fields have their own conditional writes, which a stale copy must not undo.
+    var computed = status.withoutOperator().withoutDeletesPvcsOf();
+    StatusReporter.applyStatus(cluster, new ZookeeperCluster(), computed, context);
   }
 }

@@ -81,7 +81,8 @@ final class ClusterConditions {
     }
     return input.isPaused()
         ? ConditionValue.ofTrue(
-            Reason.PAUSED, "spec.paused is true, so the operator changes nothing")
+            Reason.PAUSED,
+            "spec.paused is true, so the operator changes nothing, except to retain PVCs")
         : ConditionValue.asExpected();
   }
 

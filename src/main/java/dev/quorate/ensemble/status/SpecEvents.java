@@ -65,7 +65,9 @@ record SpecEvents(StatusView before, StatusView after, EventCollector events) {
         events.add(Reason.WAKING, "spec.stopped is false again; starting the members");
       }
     } else if (!wasPaused && after.isTrue(ConditionType.PAUSED)) {
-      events.add(Reason.PAUSED, "spec.paused is true, so the operator changes nothing");
+      events.add(
+          Reason.PAUSED,
+          "spec.paused is true, so the operator changes nothing, except to retain PVCs");
     } else if (wasPaused
         && after.hasStatus(ConditionType.PAUSED, ConditionValue.ConditionStatus.FALSE)) {
       events.add(Reason.RESUMED, "spec.paused is false again; reconciliation resumes");

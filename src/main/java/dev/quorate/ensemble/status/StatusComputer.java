@@ -103,7 +103,8 @@ public final class StatusComputer {
         previous == null ? null : previous.operator(),
         Estimates.of(input, Optional.ofNullable(previous).map(ZookeeperClusterStatus::estimates))
             .orElse(null),
-        SaslStatuses.of(input, previous).orElse(null));
+        SaslStatuses.of(input, previous).orElse(null),
+        previous == null ? null : previous.deletesPvcsOf());
   }
 
   /** Computes the status of an ensemble without destructive requests. */

@@ -39,7 +39,12 @@ class SpecFieldImpactTest {
   }
 
   static Stream<FieldCase> liveFields() {
-    return FieldCases.of(Cost.LIVE).filter(field -> !field.affectsCertificate());
+    return FieldCases.of(Cost.LIVE)
+        .filter(field -> !field.affectsCertificate() && !field.affectsPvcOwners());
+  }
+
+  static Stream<FieldCase> pvcOwnerFields() {
+    return FieldCases.of(Cost.LIVE).filter(FieldCase::affectsPvcOwners);
   }
 
   static Stream<FieldCase> certificateFields() {
@@ -86,6 +91,14 @@ class SpecFieldImpactTest {
     assertThat(from.differencesTo(to)).isNotEmpty().doesNotContain(CONFIG);
     assertThat(to.statefulSets(TEMPLATE)).isEqualTo(from.statefulSets(TEMPLATE));
     assertThat(to.statefulSets(PVC_TEMPLATES)).isEqualTo(from.statefulSets(PVC_TEMPLATES));
+  }
+
+  @ParameterizedTest
+  @MethodSource("pvcOwnerFields")
+  void pvcOwnerFieldChangesNoOtherObject(FieldCase field) {
+    var from = RenderedCluster.of(field.withValue(field.from()));
+
+    assertThat(from.differencesTo(from.withChangedSpec(field.withValue(field.to())))).isEmpty();
   }
 
   @ParameterizedTest

@@ -89,11 +89,13 @@ class FieldRevertTest {
 
   /**
    * Excludes PVC templates and adoption settings, which are immutable, fields that only the
-   * operator reads, which change no object, and certificates, which are random.
+   * operator reads, which change no object, certificates, which are random, and the owners of PVCs,
+   * which {@code PvcRetentionTest} covers.
    */
   static Stream<FieldCase> appliedFields() {
     return FieldCases.all()
         .filter(field -> !field.affectsCertificate() && !field.field().path().startsWith("adopt."))
+        .filter(field -> !field.affectsPvcOwners())
         .filter(field -> Set.of(Cost.LIVE, Cost.ROLLING_RESTART).contains(field.cost()));
   }
 
