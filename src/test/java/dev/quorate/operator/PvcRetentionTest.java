@@ -128,6 +128,8 @@ class PvcRetentionTest extends OperatorTestBase {
         assertThat(cluster().getStatus().blocked())
             .extracting(BlockedStatus::message)
             .anyMatch(message -> message.matches(".*whenDeleted.*data-zk-0.*denied by a policy")));
+    assertThat(cluster().getStatus().conditions())
+        .anyMatch(c -> c.type().equals("UpToDate") && c.message().contains("whenDeleted"));
     assertThat(ownedPvcs()).containsExactly("data-zk-0");
     assertThat(recordedRoles()).containsExactly("voter");
     denial.close();

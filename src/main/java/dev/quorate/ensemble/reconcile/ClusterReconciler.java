@@ -212,20 +212,16 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         && planned.plan().outcome() == Plan.Outcome.RULES_EVALUATED) {
       retention.runForAppliedSpec();
     }
+    result = retention.findBlocker().map(result::withProblem).orElse(result);
     if (ReconcileGuard.wasDeleted(cluster, context)) {
       return ReconcileGuard.retrySoon();
     }
 
     // 5. Update the status and record events.
-    var retentionBlocker = retention.findBlocker();
-    var report = retentionBlocker.map(requests.report()::withNotice).orElseGet(requests::report);
-    var status = statusStep.update(cluster, previousStatus, result, diagnosis, report, context);
+    var status =
+        statusStep.update(cluster, previousStatus, result, diagnosis, requests.report(), context);
 
-    if (retentionBlocker.isEmpty()) {
-      idleClusters.update(cluster, result, diagnosis, status);
-    } else {
-      idleClusters.remove(cluster);
-    }
+    idleClusters.update(cluster, result, diagnosis, status);
     components.sampler().onReconciled(ResourceID.fromResource(cluster), result.effective(), status);
     return finish(cluster, result, previousStatus, status);
   }

@@ -62,11 +62,6 @@ final class SteadyStateCache {
             () -> results.remove(ResourceID.fromResource(cluster)));
   }
 
-  /** Makes the next reconciliation a full one. */
-  void remove(ZookeeperCluster cluster) {
-    results.remove(ResourceID.fromResource(cluster));
-  }
-
   private static String resourceVersion(ZookeeperCluster cluster) {
     return cluster.getMetadata().getResourceVersion();
   }

@@ -21,6 +21,9 @@ public sealed interface ReconcileSummary {
 
   ObservedState state();
 
+  /** Returns a copy whose plan, if there is one, also reports the problem. */
+  ReconcileSummary withProblem(Blocker problem);
+
   /**
    * Returns the result for the spec that is in effect, which monitoring and other controllers use.
    */
@@ -48,6 +51,12 @@ public sealed interface ReconcileSummary {
     }
 
     @Override
+    public InvalidSpec withProblem(Blocker problem) {
+      return new InvalidSpec(
+          resourceNames, validated, state, upkeep.map(planned -> planned.withProblem(problem)));
+    }
+
+    @Override
     public ReconcileSummary effective() {
       return upkeep.isPresent() ? upkeep.get() : this;
     }
@@ -66,6 +75,11 @@ public sealed interface ReconcileSummary {
     @Override
     public ResourceNames resourceNames() {
       return validated.ensemble().names();
+    }
+
+    @Override
+    public Planned withProblem(Blocker problem) {
+      return new Planned(validated, state, plan.withProblems(List.of(problem)), executionResult);
     }
 
     /** Whether the user has requested the restore of a backup. */

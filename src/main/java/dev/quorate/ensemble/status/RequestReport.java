@@ -36,12 +36,6 @@ public record RequestReport(
           Reason.MEMBER_UNREACHABLE,
           Reason.VOTER_NOT_SYNCED);
 
-  /** Returns a copy with a further entry for {@code status.blocked}. */
-  public RequestReport withNotice(Blocker notice) {
-    return new RequestReport(
-        Stream.concat(notices.stream(), Stream.of(notice)).toList(), step, restored);
-  }
-
   /** Whether the event only reports the outage that the running request causes. */
   public boolean explains(ClusterEvent event) {
     return step.isPresent()
