@@ -106,6 +106,12 @@ public final class ResourceKeys {
 
   public static final String KRB5_CONF = "krb5.conf";
 
+  /** The settings in the configuration ConfigMap. */
+  public static final String ZOO_CFG = "zoo.cfg";
+
+  /** The JAAS section for client logins, in the configuration ConfigMap. */
+  public static final String JAAS_CONF = "jaas.conf";
+
   /** Credentials Secret: the key and certificate of the servers of an adopted ensemble. */
   public static final String PREVIOUS_MEMBER_PEM = "previous-member.pem";
 

@@ -36,14 +36,28 @@ public sealed interface StorageSettings {
     return this instanceof Persistent persistent && persistent.log().isPresent();
   }
 
-  /** Returns the limit for automatic expansion of the PVCs of a PVC template. */
-  default Optional<String> maxSize(String template) {
+  /** Returns the settings from which a PVC template is built. */
+  default Optional<Volume> volume(String template) {
     return switch (this) {
       case Persistent(var data, var log, _) ->
-          (MemberMount.DATALOG.volume().equals(template) ? log : Optional.of(data))
-              .flatMap(Volume::maxSize);
+          MemberMount.DATALOG.volume().equals(template) ? log : Optional.of(data);
       case Ephemeral _ -> Optional.empty();
     };
+  }
+
+  /** Returns the limit for automatic expansion of the PVCs of a PVC template. */
+  default Optional<String> maxSize(String template) {
+    return volume(template).flatMap(Volume::maxSize);
+  }
+
+  /** Returns the path of a role's storage in the spec. */
+  static String specField(Role role) {
+    return role == Role.VOTER ? "spec.storage" : "spec.observers.storage";
+  }
+
+  /** Returns the path of the spec field from which a PVC template is built. */
+  static String specField(Role role, String template) {
+    return specField(role) + (MemberMount.DATALOG.volume().equals(template) ? ".log" : ".data");
   }
 
   /** Specifies what happens to PVCs when the cluster is deleted and when a member is removed. */

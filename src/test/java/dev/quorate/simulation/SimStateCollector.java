@@ -151,6 +151,7 @@ record SimStateCollector(
         spec.claimTemplates().get(role),
         List.of(),
         Optional.of(ReducedTemplates.of(set, revision.orElseThrow())),
+        List.of(),
         List.of());
   }
 

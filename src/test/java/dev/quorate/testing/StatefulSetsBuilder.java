@@ -72,7 +72,8 @@ public final class StatefulSetsBuilder {
         new StatefulSetFacts.ObjectVersion(
             "uid-of-set-of-" + role.label() + "s", "200", false, observed);
     var template = observerPods.filter(_ -> role == Role.OBSERVER).or(() -> pods);
-    return new StatefulSetFacts(identity, replicas, templates, List.of(), template, List.of());
+    return new StatefulSetFacts(
+        identity, replicas, templates, List.of(), template, List.of(), List.of());
   }
 
   private static int highestVoter(Collection<ObservedMemberBuilder> members) {

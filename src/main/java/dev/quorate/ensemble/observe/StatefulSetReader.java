@@ -8,6 +8,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerLine;
 import dev.quorate.model.StatefulSetEdit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,7 +59,19 @@ final class StatefulSetReader {
             .toList(),
         Optional.ofNullable(set.getSpec().getTemplate())
             .map(pod -> readTemplate(pod, findAppliedFields(set), live)),
-        StatefulSetEdit.findAll(set));
+        StatefulSetEdit.findAll(set),
+        replicas == 0 ? readStoppedVolumes(set, role, resourceNames, live) : List.of());
+  }
+
+  private static List<VolumeFacts> readStoppedVolumes(
+      StatefulSet set, Role role, ResourceNames resourceNames, LiveObjects live) {
+    var membership = live.get(ConfigMap.class, resourceNames.membershipConfigMap());
+    return MembershipReader.read(membership).ifKnown().flatMap(recorded -> recorded).stream()
+        .flatMap(recorded -> recorded.servers().stream())
+        .filter(server -> server.id().role() == role && resourceNames.isManaged(server))
+        .map(ServerLine::id)
+        .flatMap(member -> readVolumes(set, member, resourceNames, live))
+        .toList();
   }
 
   /** The replica count of a StatefulSet, which defaults to 1. */

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.reconcile;
 
-import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.observe.LiveObjects;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
@@ -105,7 +104,7 @@ record AppliedConfigReader(
         .filter(name -> name.startsWith(resourceNames.revisionConfigMapPrefix()))
         .flatMap(configMaps)
         .map(ConfigMap::getData)
-        .map(files -> files.get(ConfigFiles.ZOO_CFG))
+        .map(files -> files.get(ResourceKeys.ZOO_CFG))
         .map(zooCfg -> new Settings(parseSettings(zooCfg, juteMaxBuffer), version));
   }
 

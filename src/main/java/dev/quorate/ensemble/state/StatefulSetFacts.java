@@ -9,9 +9,10 @@ import java.util.Optional;
  * The observed state of the StatefulSet that runs the members of one role.
  *
  * @param claimTemplates the volume claim templates, which cannot be changed in place
- * @param volumes the existing PVCs of its members
+ * @param volumes the existing PVCs of the members within its replicas
  * @param template the pod template; empty for a StatefulSet that is only simulated
  * @param edits what others have written to its spec
+ * @param stoppedVolumes the PVCs of its members while it has no replicas
  */
 public record StatefulSetFacts(
     ObjectVersion version,
@@ -19,10 +20,12 @@ public record StatefulSetFacts(
     List<PersistentVolumeClaim> claimTemplates,
     List<VolumeFacts> volumes,
     Optional<ObservedPodTemplate> template,
-    List<StatefulSetEdit> edits) {
+    List<StatefulSetEdit> edits,
+    List<VolumeFacts> stoppedVolumes) {
   public StatefulSetFacts {
     claimTemplates = List.copyOf(claimTemplates);
     volumes = List.copyOf(volumes);
+    stoppedVolumes = List.copyOf(stoppedVolumes);
   }
 
   /** Creates the facts without a pod template, for callers that do not need it. */
@@ -31,7 +34,12 @@ public record StatefulSetFacts(
       int replicas,
       List<PersistentVolumeClaim> claimTemplates,
       List<VolumeFacts> volumes) {
-    this(objectVersion, replicas, claimTemplates, volumes, Optional.empty(), List.of());
+    this(objectVersion, replicas, claimTemplates, volumes, Optional.empty(), List.of(), List.of());
+  }
+
+  /** Returns the PVCs of its members, whether they run or are stopped. */
+  public List<VolumeFacts> allVolumes() {
+    return replicas == 0 ? stoppedVolumes : volumes;
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +33,34 @@ final class MembershipCondition {
     return switch (input.quorum().config()) {
       case Probed.Unknown<QuorumConfig>(String cause) ->
           ConditionValue.ofUnknown(
-              Reason.MEMBERSHIP_UNKNOWN, input.isStopped() ? "spec.stopped is true" : cause);
+              Reason.MEMBERSHIP_UNKNOWN,
+              (input.isStopped() ? "spec.stopped is true" : cause) + describeWaitingChange(input));
       case Probed.Known<QuorumConfig>(QuorumConfig committed) ->
           compare(input.ensemble().get(), committed, input.quorum());
     };
+  }
+
+  /** Without a leader, only the recorded members show that the spec asks for different ones. */
+  private static String describeWaitingChange(ConditionInput input) {
+    var recorded =
+        input.state().recordedServers().stream()
+            .filter(input.resourceNames()::isManaged)
+            .map(ServerLine::id)
+            .toList();
+    if (!input.formed() || recorded.isEmpty()) {
+      return "";
+    }
+    var text = new StringBuilder();
+    for (Role role : Role.values()) {
+      var members = new TreeSet<>(recorded.stream().filter(id -> id.role() == role).toList());
+      var desired = input.ensemble().orElseThrow().desiredIds(role);
+      if (!members.equals(desired)) {
+        text.append(
+            "; the recorded %ss are %s, but the spec requests %s, and that change waits for a quorum"
+                .formatted(role.label(), members, desired));
+      }
+    }
+    return text.toString();
   }
 
   private static ConditionValue compare(

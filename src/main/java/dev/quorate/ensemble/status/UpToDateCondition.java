@@ -48,11 +48,29 @@ final class UpToDateCondition {
           reason,
           "the operator has not compared the objects and pods with the spec; see the Ready condition");
     }
-    return findVersionMismatch(input)
-        .or(() -> findUnappliedChange(input))
-        .or(() -> findOutdatedPods(input))
-        .or(() -> EncryptedCondition.findSwitchInProgress(input))
-        .orElseGet(() -> upToDateResult(input));
+    var result =
+        findVersionMismatch(input)
+            .or(() -> findUnappliedChange(input))
+            .or(() -> findOutdatedPods(input))
+            .or(() -> EncryptedCondition.findSwitchInProgress(input))
+            .orElseGet(() -> upToDateResult(input));
+    return withPendingVolumeChanges(input, result);
+  }
+
+  /** Adds the volume changes that wait for what the ensemble is doing, such as a stop. */
+  private static ConditionValue withPendingVolumeChanges(
+      ConditionInput input, ConditionValue result) {
+    var stage = input.planned().orElseThrow().plan().stage();
+    var pending = PendingVolumeChanges.find(input.ensemble().orElseThrow(), input.state());
+    if (pending.isEmpty() || stage.isReady() || VOLUME_REASONS.contains(result.reason())) {
+      return result;
+    }
+    String message =
+        "the PVCs do not match %s; that change waits for the cause in the Ready condition (%s)"
+            .formatted(String.join(" and ", pending), stage.reason().text());
+    return result.status() == ConditionValue.ConditionStatus.FALSE
+        ? result.withMessage(result.message() + "; " + message)
+        : ConditionValue.ofFalse(stage.reason(), message);
   }
 
   /** Ignores failed writes that name a member, because they concern its pod and not the spec. */

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.LogFormat;
 import dev.quorate.api.LogLevel;
-import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.LoggingSettings;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
@@ -90,7 +90,8 @@ class RenderedServerIT {
       Eventually.holds("it is ready", () -> member.probe("ready"));
 
       Eventually.holds("it is alive", () -> member.probe("alive"));
-      assertSettingsApplied(rendered.file(ConfigFiles.ZOO_CFG), systemProperties(member.address()));
+      assertSettingsApplied(
+          rendered.file(ResourceKeys.ZOO_CFG), systemProperties(member.address()));
       Eventually.passes(() ->
           assertThat(query(member, FourLetterCommand.CONF).lines())
               .contains(

@@ -3,6 +3,8 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
+import dev.quorate.ensemble.desired.config.ZooCfg;
+import dev.quorate.ensemble.planner.volume.LogFileSizes;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
@@ -35,6 +37,25 @@ class LogFileSizesTest {
   void membersRestartOnceAllVolumesHaveGrown() {
     assertThat(planner.plan(LARGE, running(SMALL, "100Gi")).revisions())
         .contains(PlannerFixture.revisions(LARGE));
+  }
+
+  @Test
+  void stoppedMembersKeepSmallFilesUntilTheirVolumesHaveGrown() {
+    var running = running(SMALL, "1Gi");
+    var set = running.statefulSet(Role.VOTER).orElseThrow();
+    var withoutReplicas =
+        new StatefulSetFacts(
+            set.version(),
+            0,
+            set.claimTemplates(),
+            List.of(),
+            set.template(),
+            List.of(),
+            set.volumes());
+    var stopped = VolumeStateBuilder.withStatefulSets(running, Map.of(Role.VOTER, withoutReplicas));
+
+    assertThat(LogFileSizes.forCurrentVolumes(LARGE, stopped).config())
+        .containsAllEntriesOf(ZooCfg.SMALL_VOLUME_DEFAULTS);
   }
 
   /** An earlier release has already restarted them. */
@@ -71,6 +92,7 @@ class LogFileSizesTest {
                 set.claimTemplates(),
                 set.volumes(),
                 Optional.of(template),
+                List.of(),
                 List.of())));
   }
 }

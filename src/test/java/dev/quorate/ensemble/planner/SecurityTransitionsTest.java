@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
@@ -88,7 +89,7 @@ class SecurityTransitionsTest {
     String zooCfg() {
       return ConfigFiles.of(ensemble, topology.tls(), topology.auth(), SCRIPTS)
           .contents()
-          .get(ConfigFiles.ZOO_CFG);
+          .get(ResourceKeys.ZOO_CFG);
     }
 
     boolean admit(Client client) {

@@ -92,6 +92,7 @@ class ConfigurationHistoryTest {
                 set.claimTemplates(),
                 set.volumes(),
                 Optional.of(template),
+                List.of(),
                 List.of())));
     return VolumeStateBuilder.withStatefulSets(state, sets);
   }

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -21,8 +22,6 @@ import java.util.TreeMap;
  *     the parts whose change must not restart members
  */
 public record ConfigFiles(SortedMap<String, String> contents, String hash, String revisionHash) {
-  public static final String ZOO_CFG = "zoo.cfg";
-  private static final String JAAS_CONF = "jaas.conf";
   static final String LOGBACK_XML = "logback.xml";
   public static final String JAVA_SECURITY = "java.security";
 
@@ -40,8 +39,8 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
             memberScripts.revisionInputs());
     if (auth.servesSasl()) {
       var jaas = AuthConfig.serverSection(ensemble);
-      contents.put(JAAS_CONF, jaas);
-      revisionContents.put(JAAS_CONF, jaas);
+      contents.put(ResourceKeys.JAAS_CONF, jaas);
+      revisionContents.put(ResourceKeys.JAAS_CONF, jaas);
     }
     contents.put("extension.jar.base64", memberScripts.extension());
     return new ConfigFiles(contents, Fingerprint.of(contents), Fingerprint.of(revisionContents));
@@ -50,7 +49,7 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
   private static SortedMap<String, String> contents(
       String zooCfg, String logbackXml, SortedMap<String, String> scripts) {
     var contents = new TreeMap<String, String>();
-    contents.put(ZOO_CFG, zooCfg);
+    contents.put(ResourceKeys.ZOO_CFG, zooCfg);
     contents.put(LOGBACK_XML, logbackXml);
     contents.put(JAVA_SECURITY, javaSecurity());
     contents.putAll(scripts);

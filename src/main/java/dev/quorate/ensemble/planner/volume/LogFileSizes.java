@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.planner.volume;
 
-import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 
 /**
@@ -27,7 +27,7 @@ public final class LogFileSizes {
 
   private static boolean hasSmallVolume(Ensemble ensemble, StatefulSetFacts set) {
     var mount = ensemble.storage().hasLogVolume() ? MemberMount.DATALOG : MemberMount.DATA;
-    return set.volumes().stream()
+    return set.allVolumes().stream()
         .filter(volume -> volume.template().equals(mount.volume()))
         .flatMap(volume -> volume.capacity().stream())
         .anyMatch(ZooCfg::isSmall);
@@ -38,7 +38,7 @@ public final class LogFileSizes {
     var settings =
         set.template().stream()
             .flatMap(
-                template -> template.configFiles().getOrDefault(ConfigFiles.ZOO_CFG, "").lines())
+                template -> template.configFiles().getOrDefault(ResourceKeys.ZOO_CFG, "").lines())
             .toList();
     return ZooCfg.SMALL_VOLUME_DEFAULTS.entrySet().stream()
         .filter(setting -> !ensemble.config().containsKey(setting.getKey()))

@@ -8,6 +8,7 @@ import dev.quorate.model.MemberMount;
 import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
+import dev.quorate.model.StorageSettings;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -189,7 +190,7 @@ public record PvcTemplates(
 
   /** Returns the path of the spec field from which a template is built. */
   String specField(String template) {
-    return specField() + (MemberMount.DATALOG.volume().equals(template) ? ".log" : ".data");
+    return StorageSettings.specField(role, template);
   }
 
   public static boolean isLess(Quantity one, Quantity other) {
@@ -203,7 +204,7 @@ public record PvcTemplates(
   }
 
   private String specField() {
-    return role == Role.VOTER ? "spec.storage" : "spec.observers.storage";
+    return StorageSettings.specField(role);
   }
 
   private static Optional<PersistentVolumeClaim> find(

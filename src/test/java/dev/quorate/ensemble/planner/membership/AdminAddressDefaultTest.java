@@ -50,6 +50,7 @@ class AdminAddressDefaultTest {
             List.of(),
             List.of(),
             Optional.of(new ObservedPodTemplate(template, Map.of())),
+            List.of(),
             List.of());
     return new ObservedState(
         state.now(),
