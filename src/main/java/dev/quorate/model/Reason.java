@@ -55,6 +55,7 @@ public enum Reason {
   INVALID_SPEC("InvalidSpec", Severity.STALLED),
   NAME_CONFLICT("NameConflict", Severity.STALLED),
   VERSION_MISMATCH("VersionMismatch", Severity.STALLED),
+  OBJECT_MISSING("ObjectMissing", Severity.WARNING),
   SPEC_WARNING("SpecWarning", Severity.WARNING),
   UNKNOWN_CONFIG("UnknownConfig", Severity.WARNING),
   EPHEMERAL_STORAGE("EphemeralStorage", Severity.WARNING),

@@ -102,9 +102,10 @@ import java.util.function.Function;
  * </ol>
  *
  * <p>{@link RoutineActions}, {@code AutomaticExpansion} and {@code EvictionPause} disturb no
- * member, so no gate holds them back. Only pruning and the deletion of PVCs wait until no rule acts
- * or waits. {@code Planner.withTemporaryThirdVoter} and {@code LogFileSizes} adjust the spec before
- * step 1, and {@code NextTlsStage} and {@code NextAuthStage} decide which stage of it is desired.
+ * member, so no gate holds them back. Only the deletion of PVCs, old ConfigMaps and the Services of
+ * former voters waits until no rule acts or waits. {@code Planner.withTemporaryThirdVoter} and
+ * {@code LogFileSizes} adjust the spec before step 1, and {@code NextTlsStage} and {@code
+ * NextAuthStage} decide which stage of it is desired.
  */
 final class DecisionOrder {
   private static final Set<Reason> SCALING = Set.of(Reason.ADDING_MEMBER, Reason.REMOVING_MEMBER);

@@ -15,11 +15,13 @@ import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.membership.UnscheduledSurvivor;
 import dev.quorate.ensemble.planner.quorum.PodLabelRepair;
+import dev.quorate.ensemble.planner.repair.MissingObjects;
 import dev.quorate.ensemble.planner.repair.NextQuarantine;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
 import dev.quorate.ensemble.planner.restart.NextSpread;
 import dev.quorate.ensemble.planner.volume.AutomaticExpansion;
 import dev.quorate.ensemble.planner.volume.LogFileSizes;
+import dev.quorate.ensemble.planner.volume.MissingPvcs;
 import dev.quorate.ensemble.planner.volume.TerminatingPvcs;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
@@ -89,9 +91,18 @@ public final class Planner {
   public Plan plan(
       Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
     return planNextStep(requested, state, slot, recent)
-        .withProblems(TerminatingPvcs.findNotices(requested, state))
-        .withProblems(new PodLabelRepair(requested.names(), state).findNotices())
+        .withProblems(findNotices(requested, state))
         .withProblems(UnscheduledSurvivor.findNotice(requested, state).stream().toList());
+  }
+
+  /** Returns the problems with members' objects that are reported in every state. */
+  private static List<Blocker> findNotices(Ensemble ensemble, ObservedState state) {
+    return Stream.of(
+            TerminatingPvcs.findNotices(ensemble, state),
+            MissingPvcs.findNotices(ensemble, state),
+            new PodLabelRepair(ensemble.names(), state).findNotices())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private Plan planNextStep(
@@ -107,13 +118,20 @@ public final class Planner {
     var builder = new PlanBuilder(ensemble, state, formationState, topology, intervals);
     var earlyPlan = DecisionOrder.earlyExit(ensemble, state, topology.isPresent(), builder);
     if (earlyPlan.isPresent()) {
-      return earlyPlan.get();
+      return earlyPlan.get().withProblems(findMissingWhilePaused(builder));
     }
     var input = input(builder, slot, recent);
     return DecisionOrder.failedPrecondition(input)
         .map(failure -> planAfterFailure(input, failure, builder))
         .orElseGet(
             () -> decide(input, TemplateHold.of(input, evaluation.evaluate(input)), builder));
+  }
+
+  private List<Blocker> findMissingWhilePaused(PlanBuilder builder) {
+    return builder.ensemble().paused() && runsEnsemble(builder)
+        ? new MissingObjects(input(builder, ChangeSlot.granted(), RecentObservations.NONE))
+            .findWhilePaused()
+        : List.of();
   }
 
   private Plan planAfterFailure(
@@ -144,14 +162,16 @@ public final class Planner {
     var formationState = FormationState.of(state);
     var topology = TopologyResolver.resolve(accepted, state, formationState);
     var builder = new PlanBuilder(accepted, state, formationState, topology, intervals);
-    if (topology.isEmpty() || !formationState.isFormed() || !ownsMembers(accepted, state)) {
+    if (!runsEnsemble(builder)) {
       return Optional.empty();
     }
     if (accepted.paused()) {
       return Optional.of(
           builder
               .buildBlocked(Outcome.UPKEEP, rejection)
-              .withProblems(builder.buildPaused().blockers()));
+              .withProblems(builder.buildPaused().blockers())
+              .withProblems(findNotices(accepted, state))
+              .withProblems(findMissingWhilePaused(builder)));
     }
     var input = input(builder, ChangeSlot.granted(), recent);
     boolean pausesEvictions =
@@ -159,8 +179,14 @@ public final class Planner {
     var plan = builder.buildUpkeep(pausesEvictions ? withoutEvictions(input) : input, rejection);
     return Optional.of(
         AutomaticExpansion.addTo(plan, input, recent)
-            .withProblems(TerminatingPvcs.findNotices(accepted, state))
-            .withProblems(new PodLabelRepair(accepted.names(), state).findNotices()));
+            .withProblems(findNotices(accepted, state))
+            .withProblems(new MissingObjects(input).findWhileRejected()));
+  }
+
+  private static boolean runsEnsemble(PlanBuilder builder) {
+    return builder.topology().isPresent()
+        && builder.formationState().isFormed()
+        && ownsMembers(builder.ensemble(), builder.state());
   }
 
   private static boolean ownsMembers(Ensemble ensemble, ObservedState state) {

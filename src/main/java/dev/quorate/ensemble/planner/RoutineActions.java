@@ -11,6 +11,7 @@ import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
 import dev.quorate.ensemble.planner.quorum.BootstrapDecision;
 import dev.quorate.ensemble.planner.quorum.PodLabelRepair;
+import dev.quorate.ensemble.planner.repair.MissingObjects;
 import dev.quorate.ensemble.planner.tls.CertificateState;
 import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
@@ -64,9 +65,10 @@ final class RoutineActions {
     PvcTemplates.all(input)
         .flatMap(templates ->
             templates.updatesOf(
-                input.state().statefulSet(templates.role()).orElseThrow().volumes()))
+                input.state().statefulSet(templates.role()).orElseThrow().allVolumes()))
         .forEach(actions::add);
     RestoreTrialRule.actions(input).forEach(actions::add);
+    actions.addAll(withdrawnAccess(input));
     // The answer precedes the optional objects, so that a rejection of those cannot delay it.
     BootstrapDecision.answer(input)
         .ifPresent(
@@ -92,6 +94,7 @@ final class RoutineActions {
     }
     // The connection details name the trust store that clients need during a change of CA.
     input.desired().connection().map(Action.Apply::new).ifPresent(actions::add);
+    actions.addAll(new MissingObjects(input).recreateAccessObjects());
     actions.removeIf(
         action -> action instanceof Action.Apply(var object) && hasNameConflict(input, object));
     return actions;
@@ -222,9 +225,20 @@ final class RoutineActions {
 
   /** Deletes objects that are neither referenced nor desired. */
   static List<Action> pruneActions(PlanInput input) {
-    return Stream.of(
-            pruneConfigMaps(input), pruneNetworkPolicy(input), pruneExternalServices(input))
-        .flatMap(actions -> actions)
+    return Stream.concat(pruneConfigMaps(input), pruneExternalServices(input))
+        .filter(action -> !withdrawnAccess(input).contains(action))
+        .toList();
+  }
+
+  /**
+   * Deletes the objects of a feature that the spec no longer has. That is an edit, so it does not
+   * wait for a rollout or a quorum. The Service of a voter that is still leaving does.
+   */
+  private static List<Action> withdrawnAccess(PlanInput input) {
+    boolean hasExternalServices = !input.ensemble().access().clientService().external().isEmpty();
+    return Stream.concat(
+            pruneNetworkPolicy(input),
+            hasExternalServices ? Stream.empty() : pruneExternalServices(input))
         .toList();
   }
 

@@ -33,6 +33,7 @@ record BlockerEvents(StatusView before, StatusView after, EventCollector events)
           Reason.MOVE_HELD,
           Reason.JOINING_TAKES_LONG,
           Reason.POD_LABEL_MISSING,
+          Reason.OBJECT_MISSING,
           Reason.POD_REFUSED,
           Reason.RECONFIG_REFUSED,
           Reason.REPAIR_FAILED,

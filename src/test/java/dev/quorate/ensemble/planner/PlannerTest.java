@@ -395,6 +395,17 @@ class PlannerTest {
     assertThat(describeActions(planThree(busy))).doesNotContain("prune zk-config-old");
   }
 
+  @Test
+  void prunesWithdrawnAccessWhileARuleWaits() {
+    var busy =
+        ObservedStates.healthy(3)
+            .object(object("Service", "zk-outside-0", true, Ensembles.UID, "zk"))
+            .object(object("NetworkPolicy", "zk-members", true, Ensembles.UID, "zk"))
+            .syncing(1);
+    assertThat(describeActions(planThree(busy)))
+        .containsOnlyOnce("prune zk-members", "prune zk-outside-0");
+  }
+
   /** The objects are from a larger or more restricted ensemble, before an orphaning deletion. */
   @Test
   void adoptsOwnerlessObjectsThatAreNoLongerApplied() {

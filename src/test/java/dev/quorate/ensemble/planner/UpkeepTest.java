@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.CertificateHostNames;
@@ -21,11 +22,14 @@ import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
+import dev.quorate.testing.Topologies;
 import dev.quorate.testing.VolumeStateBuilder;
+import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the planner does for the last accepted spec while an edit is rejected. */
@@ -60,6 +64,23 @@ class UpkeepTest {
         .certificates(certificates.build());
   }
 
+  /** Adds the objects that the states lack by default. */
+  private static ObservedStates withObjectsExcept(String missing, ObservedStates states) {
+    var desired = Renderings.of(TLS, Topologies.formed(TLS), MemberScripts.fromClasspath());
+    var result = states;
+    var names =
+        Stream.concat(
+            desired.inApplyOrder().stream().map(o -> o.getKind() + " " + o.getMetadata().getName()),
+            Stream.of("ConfigMap zk-accepted-spec", "Secret zk-superuser"));
+    for (String name : names.filter(not(missing::equals)).toList()) {
+      var parts = name.split(" ", 2);
+      if (states.build().findObject(parts[0], parts[1]).isEmpty()) {
+        result = result.object(new LiveObjectBuilder(parts[0], parts[1]).build());
+      }
+    }
+    return result;
+  }
+
   private static ObservedStates dueForRenewal() {
     return members(
         TlsFactsBuilder.of(TLS).member(CertificateHostNames.all(TLS), ObservedStates.NOW));
@@ -69,7 +90,7 @@ class UpkeepTest {
   void certificateIsRenewedButARollingRestartDoesNotContinue() {
     var outdated = dueForRenewal().revision("old");
     assertThat(planner.plan(TLS, outdated.build()).actions()).anyMatch(Action::isDisruptive);
-    assertThat(upkeep(TLS, outdated).orElseThrow().actions())
+    assertThat(upkeep(TLS, withObjectsExcept("", outdated)).orElseThrow().actions())
         .<Object>map(action ->
             action instanceof Action.Apply(var object)
                 ? object.getKind() + " " + object.getMetadata().getName()
@@ -120,11 +141,35 @@ class UpkeepTest {
 
   @Test
   void pausedEnsembleOnlyReports() {
-    var plan = upkeep(Ensembles.of(3).tls(true).paused().build(), dueForRenewal()).orElseThrow();
+    var paused = Ensembles.of(3).tls(true).paused().build();
+    var plan =
+        upkeep(paused, withObjectsExcept("Service zk-client", dueForRenewal())).orElseThrow();
     assertThat(plan.actions()).isEmpty();
     assertThat(plan.blockers())
         .map(Blocker::reason)
-        .containsExactly(Reason.INVALID_SPEC, Reason.CERTIFICATE_EXPIRING);
+        .containsExactly(Reason.INVALID_SPEC, Reason.CERTIFICATE_EXPIRING, Reason.OBJECT_MISSING);
+    assertThat(plan.blockers().getLast().message())
+        .contains("Service zk-client", "when spec.paused is false")
+        .doesNotContain("zk-members");
+  }
+
+  @Test
+  void deletedServiceIsRecreated() {
+    var states = withObjectsExcept("Service zk-client", members(TlsFactsBuilder.of(TLS)));
+    var plan = upkeep(TLS, states).orElseThrow();
+    assertThat(plan.actions())
+        .filteredOn(action -> action instanceof Action.Apply(Service _))
+        .singleElement()
+        .asString()
+        .contains("zk-client");
+  }
+
+  @Test
+  void deletedRecordIsOnlyReported() {
+    var states = withObjectsExcept("ConfigMap zk-accepted-spec", members(TlsFactsBuilder.of(TLS)));
+    var notice = upkeep(TLS, states).orElseThrow().blockers().getLast();
+    assertThat(notice.reason()).isEqualTo(Reason.OBJECT_MISSING);
+    assertThat(notice.message()).contains("zk-accepted-spec", "when it can apply the spec");
   }
 
   @Test
