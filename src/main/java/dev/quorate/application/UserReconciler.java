@@ -8,14 +8,13 @@ import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperUserStatus;
+import dev.quorate.application.connection.UserTypeCheck;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.AuthSettings;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Durations;
 import dev.quorate.model.Labels;
-import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.SpecTypeErrors;
@@ -94,6 +93,8 @@ record UserReconciler(
         }
         yield provideSecret(user, ensemble, context);
       }
+      case EnsembleLookup.Result.Paused(ConditionValue blocker) when hasLostSecret(user, context) ->
+          reportLostSecret(user, blocker, context);
       case EnsembleLookup.Result.Paused _ when isReady(user) && !revoker.isPending(user) ->
           requeueAfter(ResourceRequeueDelays.STEADY_STATE);
       case EnsembleLookup.Result.NotReady _ when shouldKeepStatus(user) ->
@@ -112,11 +113,35 @@ record UserReconciler(
 
   private UpdateControl<ZookeeperUser> reportUnavailable(
       ZookeeperUser user, ConditionValue blocker, Context<ZookeeperUser> context) {
+    return report(user, Optional.empty(), withPendingRevocation(user, blocker), context);
+  }
+
+  private ConditionValue withPendingRevocation(ZookeeperUser user, ConditionValue blocker) {
     var prefix =
         revoker.isPending(user)
             ? "the revocation is waiting, and the credentials may still work: "
             : "";
-    return report(user, Optional.empty(), blocker.withMessage(prefix + blocker.message()), context);
+    return blocker.withMessage(prefix + blocker.message());
+  }
+
+  private static boolean hasLostSecret(ZookeeperUser user, Context<ZookeeperUser> context) {
+    return user.getStatus() != null
+        && user.getStatus().identity() != null
+        && UserSecretWriter.readOwned(context.getClient(), user).isEmpty();
+  }
+
+  /** The status keeps the identity, so that the lost credentials get their grace period. */
+  private UpdateControl<ZookeeperUser> reportLostSecret(
+      ZookeeperUser user, ConditionValue blocker, Context<ZookeeperUser> context) {
+    var status = user.getStatus();
+    var condition = OwnedObjectMetadata.withMissingObject("Secret", user, blocker);
+    updateStatus(
+        user,
+        Optional.of(status.identity()),
+        Optional.ofNullable(status.notAfter()),
+        withPendingRevocation(user, condition),
+        context);
+    return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
   }
 
   private static List<Condition> conditionsOf(ZookeeperUser user) {
@@ -141,8 +166,9 @@ record UserReconciler(
   private static Optional<ConditionValue> validateSpec(ZookeeperUser user) {
     var spec = user.getSpec();
     if (spec == null || (spec.unreadable() == null && spec.type() == null)) {
-      return invalidType(
-          "is required; set it to Certificate, Sasl, or Password for plaintext connections");
+      return Optional.of(
+          ConditionValue.invalidSpec(
+              "spec.type: is required; set it to Certificate, Sasl, or Password for plaintext connections"));
     }
     if (spec.unreadable() == null
         && spec.type() != UserType.SASL
@@ -157,7 +183,7 @@ record UserReconciler(
 
   private UpdateControl<ZookeeperUser> provideSecret(
       ZookeeperUser user, CachedEnsemble ensemble, Context<ZookeeperUser> context) {
-    var incompatibility = checkTlsCompatibility(user, ensemble);
+    var incompatibility = UserTypeCheck.findBlocker(user.getSpec().type(), ensemble);
     if (incompatibility.isPresent()) {
       return report(user, Optional.empty(), incompatibility.get(), context);
     }
@@ -183,41 +209,6 @@ record UserReconciler(
         .ifPresent(cluster -> index.putUser(ResourceID.fromResource(user), cluster, userIdentity));
   }
 
-  private static Optional<ConditionValue> checkTlsCompatibility(
-      ZookeeperUser user, CachedEnsemble cached) {
-    var ensemble = cached.ensemble();
-    var cluster = ensemble.names().qualifiedName();
-    var type = user.getSpec().type();
-    if (type == UserType.PASSWORD
-        && ensemble.auth().sasl().filter(AuthSettings.Sasl::required).isPresent()) {
-      return invalidType(
-          "ZookeeperCluster %s requires SASL or a client certificate; set spec.type to Sasl"
-              .formatted(cluster));
-    }
-    if (type == UserType.PASSWORD && ensemble.tls().filter(tls -> tls.required()).isPresent()) {
-      return invalidType(
-          "ZookeeperCluster %s requires a client certificate (mTLS); set spec.type to Certificate"
-              .formatted(cluster));
-    }
-    if (type == UserType.CERTIFICATE && ensemble.tls().isEmpty()) {
-      return invalidType(
-          ("Certificate requires TLS, which is not enabled in ZookeeperCluster %s;"
-                  + " set spec.tls there, or set spec.type to Password")
-              .formatted(cluster));
-    }
-    return type != UserType.CERTIFICATE || cached.acceptsTlsClients()
-        ? Optional.empty()
-        : Optional.of(
-            ConditionValue.ofFalse(
-                Reason.WAITING_FOR_CLUSTER,
-                "waiting for the members of ZookeeperCluster %s to finish enabling TLS"
-                    .formatted(cluster)));
-  }
-
-  private static Optional<ConditionValue> invalidType(String problem) {
-    return Optional.of(ConditionValue.invalidSpec("spec.type: " + problem));
-  }
-
   private UpdateControl<ZookeeperUser> report(
       ZookeeperUser user,
       Optional<IssuedCredentials> credentials,
@@ -234,7 +225,7 @@ record UserReconciler(
         credentials.isPresent()
             ? credentials.get().certificateExpiry().map(Instant::toString)
             : identity.map(_ -> user.getStatus()).map(ZookeeperUserStatus::notAfter);
-    updateStatus(user, identity, notAfter, condition, context);
+    updateStatus(user, identity.map(UserIdentity::toDisplayString), notAfter, condition, context);
     // No informer watches the user's own password Secret.
     boolean readsSecret = user.getSpec() != null && user.getSpec().passwordSecretName() != null;
     var delay =
@@ -280,7 +271,7 @@ record UserReconciler(
    */
   private void updateStatus(
       ZookeeperUser user,
-      Optional<UserIdentity> identity,
+      Optional<String> identity,
       Optional<String> notAfter,
       ConditionValue condition,
       Context<ZookeeperUser> context) {
@@ -294,7 +285,7 @@ record UserReconciler(
         expiry ->
             new ZookeeperUserStatus(
                 generation,
-                identity.map(UserIdentity::toDisplayString).orElse(null),
+                identity.orElse(null),
                 secret.orElse(null),
                 secret.map(BindingStatus::new).orElse(null),
                 conditions,

@@ -42,6 +42,11 @@ final class ZnodeQuotaParser {
           "spec.quota.enforcement: Hard requires spec.config: {enforceQuota: \"true\"} in the"
               + " ZookeeperCluster; set that key, or use Soft");
     }
+    if (isHard && !ensemble.running().enforcesQuotas()) {
+      return new DesiredQuota.Invalid(
+          ensemble.waitForRestart(
+              "with enforceQuota, which spec.quota.enforcement: Hard requires"));
+    }
     var conflict = competitors.findQuotaConflict();
     if (conflict.isPresent()) {
       return new DesiredQuota.Conflicting(conflict.get());

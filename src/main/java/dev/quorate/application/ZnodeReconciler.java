@@ -59,7 +59,8 @@ record ZnodeReconciler(
       case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
           synchronize(znode, ensemble, context);
       case EnsembleLookup.Result.Paused(ConditionValue condition) ->
-          keepStatusIfCurrent(znode, condition, context);
+          reportLostConfigMap(znode, condition, context)
+              .orElseGet(() -> keepStatusIfCurrent(znode, condition, context));
       case EnsembleLookup.Result.NotReady(ConditionValue condition)
           when !ensembles.isCached(znode, znode.getSpec().clusterRef()) ->
           keepStatusIfCurrent(znode, condition, context);
@@ -117,11 +118,29 @@ record ZnodeReconciler(
       if (e.isRejected()) {
         return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
       }
-      var message = "a request to the ensemble failed: " + e.getMessage();
-      return wasReady(znode)
-          ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
-          : reject(znode, ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message), context);
+      var failure =
+          ConditionValue.ofFalse(
+              Reason.WAITING_FOR_CLUSTER, "a request to the ensemble failed: " + e.getMessage());
+      return reportLostConfigMap(znode, failure, context)
+          .orElseGet(() ->
+              wasReady(znode)
+                  ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
+                  : reject(znode, failure, context));
     }
+  }
+
+  /** Returns empty unless the ConfigMap of a provisioned subtree was deleted. */
+  private Optional<UpdateControl<ZookeeperZnode>> reportLostConfigMap(
+      ZookeeperZnode znode, ConditionValue blocker, Context<ZookeeperZnode> context) {
+    boolean isLost =
+        ZnodePath.wasProvisioned(znode)
+            && context.getSecondaryResources(ConfigMap.class).isEmpty()
+            && synchronizer.configMaps().read(znode).configMap() == null;
+    return isLost
+        ? Optional.of(
+            reject(
+                znode, OwnedObjectMetadata.withMissingObject("ConfigMap", znode, blocker), context))
+        : Optional.empty();
   }
 
   /** The users that a new resource names are often applied together with it. */

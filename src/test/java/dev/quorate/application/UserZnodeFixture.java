@@ -12,6 +12,7 @@ import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
+import dev.quorate.ensemble.lookup.RunningSettings;
 import dev.quorate.ensemble.lookup.SaslState;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.local.api.ApiServer;
@@ -285,7 +286,8 @@ final class UserZnodeFixture implements AutoCloseable {
                     loginOwners(),
                     new TreeMap<>(Map.of("zk-0", server.address())),
                     List.of("zk-0"))
-                : SaslState.OFF));
+                : SaslState.OFF,
+            new RunningSettings(true, false, Set.of())));
   }
 
   /** Reports the end of a ZookeeperRestore, as its controller does. */

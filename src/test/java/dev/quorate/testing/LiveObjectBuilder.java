@@ -85,6 +85,7 @@ public final class LiveObjectBuilder {
         restoreTrial,
         /* staleAddressUser= */ Optional.empty(),
         flags,
-        storageRequest);
+        storageRequest,
+        /* serverConfig= */ Optional.empty());
   }
 }

@@ -1,2 +1,2 @@
-/** What an application reads from its user's Secret to connect to an ensemble. */
+/** Whether an ensemble accepts a type of user, and what its application needs to connect. */
 package dev.quorate.application.connection;

@@ -15,7 +15,7 @@ public sealed interface DesiredQuota {
   /** The subtree has the given limits. */
   record Limited(TreeQuota limits) implements DesiredQuota {}
 
-  /** The quota in the spec is invalid, so the existing quota is kept. */
+  /** The quota in the spec is invalid or cannot be enforced yet, so the existing quota is kept. */
   record Invalid(ConditionValue condition) implements DesiredQuota {}
 
   /** Another ZookeeperZnode has a quota that overlaps with this one. */

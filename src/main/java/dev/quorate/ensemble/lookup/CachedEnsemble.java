@@ -2,7 +2,9 @@ package dev.quorate.ensemble.lookup;
 
 import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CertificateFacts;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.TlsSettings;
@@ -32,7 +34,8 @@ public record CachedEnsemble(
     List<String> syncedMembers,
     OptionalLong dataSize,
     boolean hasPods,
-    SaslState sasl) {
+    SaslState sasl,
+    RunningSettings running) {
   public CachedEnsemble {
     syncedMembers = List.copyOf(syncedMembers);
   }
@@ -64,7 +67,15 @@ public record CachedEnsemble(
   /** Returns a copy with a newer spec and newer information about pods. */
   CachedEnsemble withSpecAndPods(Ensemble newer, boolean podsExist) {
     return new CachedEnsemble(
-        newer, topology, caFacts, memberCertificate, syncedMembers, dataSize, podsExist, sasl);
+        newer,
+        topology,
+        caFacts,
+        memberCertificate,
+        syncedMembers,
+        dataSize,
+        podsExist,
+        sasl,
+        running);
   }
 
   /** Returns whether both states result in the same connection details for applications. */
@@ -74,7 +85,16 @@ public record CachedEnsemble(
         && caFacts.equals(other.caFacts)
         && memberCertificate.equals(other.memberCertificate)
         && sasl.hasSameLoginsAs(other.sasl)
+        && running.equals(other.running)
         && isStopping() == other.isStopping();
+  }
+
+  /** Reports that a resource needs a setting which is in the spec, but not yet in every member. */
+  public ConditionValue waitForRestart(String setting) {
+    return ConditionValue.ofFalse(
+        Reason.WAITING_FOR_CLUSTER,
+        "waiting for the members of ZookeeperCluster %s to restart %s; its status shows the progress"
+            .formatted(ensemble.names().qualifiedName(), setting));
   }
 
   /** Returns whether every member accepts TLS connections from clients. */

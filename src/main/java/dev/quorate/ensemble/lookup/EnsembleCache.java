@@ -35,7 +35,8 @@ public final class EnsembleCache {
   private volatile Function<ResourceID, Verdict> dataVerdicts = _ -> Verdict.CONSISTENT;
 
   /** The values that are compared to skip a reconciliation that has found nothing new. */
-  private record Fingerprint(Plan plan, Ensemble ensemble, boolean hasPods, SaslState sasl) {}
+  private record Fingerprint(
+      Plan plan, Ensemble ensemble, boolean hasPods, SaslState sasl, RunningSettings running) {}
 
   /** Registers a listener that is called with the ID of each ensemble that changes. */
   public void addListener(Consumer<ResourceID> listener) {
@@ -63,7 +64,11 @@ public final class EnsembleCache {
       var ensemble = planned.validated().ensemble();
       var current =
           new Fingerprint(
-              planned.plan(), ensemble, hasPods, SaslState.of(ensemble, planned.state()));
+              planned.plan(),
+              ensemble,
+              hasPods,
+              SaslState.of(ensemble, planned.state()),
+              RunningSettings.of(planned.state()));
       if (!current.equals(fingerprints.put(clusterId(reconcileSummary), current))) {
         updateFrom(planned, hasPods);
       }
@@ -83,7 +88,8 @@ public final class EnsembleCache {
                 syncedMemberAddresses(pass),
                 state.dataSize(),
                 hasPods,
-                SaslState.of(ensemble, state)))
+                SaslState.of(ensemble, state),
+                RunningSettings.of(state)))
         // The admitted namespaces have to follow the spec even while the topology is unknown.
         .or(() ->
             find(clusterId(pass))

@@ -1,7 +1,9 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.LiveObject;
+import dev.quorate.ensemble.state.ServerConfig;
 import dev.quorate.model.Labels;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -109,7 +111,10 @@ public final class LiveObjects {
             : Optional.empty(),
         address.map(aliasUsersByAddress::get),
         flags(object),
-        object instanceof PersistentVolumeClaim pvc ? storageRequest(pvc) : Optional.empty());
+        object instanceof PersistentVolumeClaim pvc ? storageRequest(pvc) : Optional.empty(),
+        object instanceof ConfigMap configMap
+            ? ServerConfig.parse(configMap.getData())
+            : Optional.empty());
   }
 
   private static Optional<Quantity> storageRequest(PersistentVolumeClaim pvc) {

@@ -16,6 +16,7 @@ import java.util.Set;
  *     this Service's address; determined only before this ensemble has members
  * @param flags the relevant properties of the object's content
  * @param storageRequest the size that a PVC requests
+ * @param serverConfig the settings in a configuration ConfigMap
  */
 public record LiveObject(
     String kind,
@@ -30,7 +31,8 @@ public record LiveObject(
     Optional<RestoreTrialFacts> restoreTrial,
     Optional<String> staleAddressUser,
     Set<Flag> flags,
-    Optional<Quantity> storageRequest) {
+    Optional<Quantity> storageRequest,
+    Optional<ServerConfig> serverConfig) {
   /** A fact about the content of an object. */
   public enum Flag {
     /** A PVC is annotated as belonging to a member that has left. */

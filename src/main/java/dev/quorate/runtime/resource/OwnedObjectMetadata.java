@@ -1,5 +1,6 @@
 package dev.quorate.runtime.resource;
 
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,6 +25,14 @@ public final class OwnedObjectMetadata {
 
   public static String name(HasMetadata owner) {
     return owner.getMetadata().getName() + NAME_SUFFIX;
+  }
+
+  /** Adds to the reason for a wait that the owner's Secret or ConfigMap was deleted. */
+  public static ConditionValue withMissingObject(
+      String kind, HasMetadata owner, ConditionValue blocker) {
+    return blocker.withMessage(
+        "%s %s does not exist, and cannot be recreated yet: %s"
+            .formatted(kind, name(owner), blocker.message()));
   }
 
   /**

@@ -19,6 +19,7 @@ import dev.quorate.model.Role;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.Yaml;
@@ -27,7 +28,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -160,20 +160,10 @@ class RequestStepTest extends ApiServerTestBase {
 
   /** Shows that the resource is not new. */
   private static LiveObject ownedStatefulSet() {
-    return new LiveObject(
-        "StatefulSet",
-        "zk",
-        "set",
-        "1",
-        true,
-        Optional.of("uid"),
-        Optional.of("zk"),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder("StatefulSet", "zk")
+        .controllerUid(Optional.of("uid"))
+        .controllerName(Optional.of("zk"))
+        .build();
   }
 
   private void finishRestore() {

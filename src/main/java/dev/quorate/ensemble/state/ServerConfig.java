@@ -1,0 +1,27 @@
+package dev.quorate.ensemble.state;
+
+import dev.quorate.model.ResourceKeys;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The settings in a configuration ConfigMap on which users and znodes depend.
+ *
+ * @param enforcesQuotas whether a server rejects writes that exceed a hard quota
+ * @param kerberosPrincipal the principal for which clients need a ticket; empty without Kerberos
+ */
+public record ServerConfig(boolean enforcesQuotas, Optional<String> kerberosPrincipal) {
+
+  private static final Pattern PRINCIPAL = Pattern.compile("\\bprincipal=\"([^\"]+)\"");
+
+  /** Returns empty if the files are not the configuration of a server. */
+  public static Optional<ServerConfig> parse(Map<String, String> files) {
+    var principal = PRINCIPAL.matcher(files.getOrDefault(ResourceKeys.JAAS_CONF, "")).results();
+    return Optional.ofNullable(files.get(ResourceKeys.ZOO_CFG))
+        .map(zooCfg ->
+            new ServerConfig(
+                zooCfg.lines().anyMatch("enforceQuota=true"::equals),
+                principal.map(match -> match.group(1)).findFirst()));
+  }
+}
