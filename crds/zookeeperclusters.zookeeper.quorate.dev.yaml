@@ -31,7 +31,7 @@ spec:
                 description: "Takes over a running ensemble of the same name in place, with its volumes. Keep this object after the adoption, because the names of the members depend on it."
                 properties:
                   from:
-                    description: "What manages the existing ensemble. PravegaOperator: the pravega or adobe ZooKeeper operator. StatefulSet: a Helm chart or plain manifests. PravegaResource: the operator sets this when it serves pravega's ZookeeperCluster; a missing ensemble is created. Changing this field does not restart members."
+                    description: "What manages the existing ensemble. PravegaOperator: the pravega or adobe ZooKeeper operator. StatefulSet: a Helm chart or plain manifests. PravegaResource: the operator sets this when it serves pravega's ZookeeperCluster; a missing ensemble is created. A change to or from StatefulSet restarts the voters. Changing this field is not safe after members have started."
                     enum:
                     - PravegaOperator
                     - PravegaResource
@@ -56,7 +56,7 @@ spec:
                         type: string
                     type: object
                   services:
-                    description: "Names of existing Services that clients use. The operator routes them to the members. Default: none. Changing this field takes effect without a restart."
+                    description: "Names of existing Services that clients use. The operator routes them to the members. A Service that you remove from this list still routes to them, and is deleted with the ensemble. Default: none. Changing this field takes effect without a restart."
                     items:
                       type: string
                     maxItems: 10
@@ -721,7 +721,7 @@ spec:
                         type: array
                     type: object
                   replicas:
-                    description: "Number of observers, 0 to 100. Default: 0. Changing this field adds or removes members, one at a time."
+                    description: "Number of observers, 0 to 100. When you remove the last observers, their StatefulSet, their Service and retained PVCs stay. Default: 0. Changing this field adds or removes members, one at a time."
                     maximum: 100
                     minimum: 0
                     type: integer
@@ -1516,7 +1516,7 @@ spec:
                       rule: "self in[?oldSelf]||self.all(w,!w.duration.matches('^([0-9]+h)?([0-9]+m)?$')||w.duration==''||duration(w.duration)>=duration('1m')&&duration(w.duration)<=duration('168h'))"
                 type: object
               sasl:
-                description: "Enables SASL authentication of clients, with DIGEST-MD5 or Kerberos. Adding or removing this object causes a rolling restart. If unset, clients cannot log in with SASL."
+                description: "Enables SASL authentication of clients, with DIGEST-MD5 or Kerberos. Adding or removing this object causes a rolling restart. The operator's Secrets stay when you remove it. If unset, clients cannot log in with SASL."
                 properties:
                   clients:
                     description: "Whether clients must log in. Accepted: clients may log in or stay anonymous. Required: members close sessions that have neither a SASL login nor a client certificate. Changing this field causes a rolling restart."
@@ -1688,13 +1688,13 @@ spec:
                 - message: "storage.log: cannot be added or removed after creation; revert the change, or migrate to a new ensemble"
                   rule: "has(self.log)==has(oldSelf.log)"
               tls:
-                description: "Enables TLS, by default with certificates that the operator issues. Enabling or disabling TLS on a running ensemble causes three automatic rolling restarts. If unset, all traffic is plaintext, including passwords."
+                description: "Enables TLS, by default with certificates that the operator issues. Enabling or disabling TLS on a running ensemble causes three automatic rolling restarts. The operator's Secrets stay when you remove this object or its fields. If unset, all traffic is plaintext, including passwords."
                 properties:
                   certificate:
                     description: "Presents a certificate from cert-manager or from your own Secret to clients. If unset, the operator issues the certificate. Adding or removing this object causes a rolling restart. Changing its fields takes effect without a restart."
                     properties:
                       issuerRef:
-                        description: The cert-manager issuer that issues and renews the certificate. Set either issuerRef or secretName.
+                        description: The cert-manager issuer that issues and renews the certificate. Set either issuerRef or secretName. The Certificate stays when you remove this object.
                         properties:
                           group:
                             description: "API group of the issuer. Set it for external issuers. Default: cert-manager.io."

@@ -1234,7 +1234,8 @@ spec:
                       the pravega or adobe ZooKeeper operator. StatefulSet: a Helm
                       chart or plain manifests. PravegaResource: the operator sets
                       this when it serves pravega''s ZookeeperCluster; a missing ensemble
-                      is created. Changing this field does not restart members.'
+                      is created. A change to or from StatefulSet restarts the voters.
+                      Changing this field is not safe after members have started.'
                     enum:
                     - PravegaOperator
                     - PravegaResource
@@ -1271,8 +1272,10 @@ spec:
                     type: object
                   services:
                     description: 'Names of existing Services that clients use. The
-                      operator routes them to the members. Default: none. Changing
-                      this field takes effect without a restart.'
+                      operator routes them to the members. A Service that you remove
+                      from this list still routes to them, and is deleted with the
+                      ensemble. Default: none. Changing this field takes effect without
+                      a restart.'
                     items:
                       type: string
                     maxItems: 10
@@ -2051,8 +2054,10 @@ spec:
                         type: array
                     type: object
                   replicas:
-                    description: 'Number of observers, 0 to 100. Default: 0. Changing
-                      this field adds or removes members, one at a time.'
+                    description: 'Number of observers, 0 to 100. When you remove the
+                      last observers, their StatefulSet, their Service and retained
+                      PVCs stay. Default: 0. Changing this field adds or removes members,
+                      one at a time.'
                     maximum: 100
                     minimum: 0
                     type: integer
@@ -2971,7 +2976,8 @@ spec:
               sasl:
                 description: Enables SASL authentication of clients, with DIGEST-MD5
                   or Kerberos. Adding or removing this object causes a rolling restart.
-                  If unset, clients cannot log in with SASL.
+                  The operator's Secrets stay when you remove it. If unset, clients
+                  cannot log in with SASL.
                 properties:
                   clients:
                     description: 'Whether clients must log in. Accepted: clients may
@@ -3219,7 +3225,8 @@ spec:
               tls:
                 description: Enables TLS, by default with certificates that the operator
                   issues. Enabling or disabling TLS on a running ensemble causes three
-                  automatic rolling restarts. If unset, all traffic is plaintext,
+                  automatic rolling restarts. The operator's Secrets stay when you
+                  remove this object or its fields. If unset, all traffic is plaintext,
                   including passwords.
                 properties:
                   certificate:
@@ -3230,7 +3237,8 @@ spec:
                     properties:
                       issuerRef:
                         description: The cert-manager issuer that issues and renews
-                          the certificate. Set either issuerRef or secretName.
+                          the certificate. Set either issuerRef or secretName. The
+                          Certificate stays when you remove this object.
                         properties:
                           group:
                             description: 'API group of the issuer. Set it for external
@@ -3354,8 +3362,9 @@ spec:
                 description: 'ZooKeeper version, which selects the default image and
                   the configuration. Supported are 3.8.x, 3.9.x and 3.10.x, except
                   releases with known data loss. The default applies only to a new
-                  ensemble; an existing one keeps its version. Default: 3.9.6. Changing
-                  this field causes a rolling restart.'
+                  ensemble; if you remove the field, a version that any member has
+                  run stays. Default: 3.9.6. Changing this field causes a rolling
+                  restart.'
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:

@@ -16,9 +16,10 @@ public record AdoptSpec(
     @JsonPropertyDescription(
             "What manages the existing ensemble. PravegaOperator: the pravega or adobe"
                 + " ZooKeeper operator. StatefulSet: a Helm chart or plain manifests."
-                + " PravegaResource: the operator sets this when it serves pravega's ZookeeperCluster; a missing ensemble is created.")
+                + " PravegaResource: the operator sets this when it serves pravega's ZookeeperCluster; a missing ensemble is created."
+                + " A change to or from StatefulSet restarts the voters.")
         @Required
-        @Change(Cost.NOTHING)
+        @Change(Cost.UNSAFE)
         AdoptionSource from,
     @JsonPropertyDescription(
             "Directory on each data volume that contains myid and version-2, for example data."
@@ -28,7 +29,8 @@ public record AdoptSpec(
         String subPath,
     @JsonPropertyDescription(
             "Names of existing Services that clients use. The operator routes them to the"
-                + " members. Default: none.")
+                + " members. A Service that you remove from this list still routes to them, and is"
+                + " deleted with the ensemble. Default: none.")
         @Size(max = 10)
         @Change(Cost.LIVE)
         List<String> services,

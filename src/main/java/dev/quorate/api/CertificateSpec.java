@@ -29,7 +29,7 @@ public record CertificateSpec(
         String secretName,
     @JsonPropertyDescription(
             "The cert-manager issuer that issues and renews the certificate. Set either"
-                + " issuerRef or secretName.")
+                + " issuerRef or secretName. The Certificate stays when you remove this object.")
         IssuerSpec issuerRef,
     @JsonPropertyDescription(
             "Adjusts the certificate request for cert-manager issuers that reject the default"

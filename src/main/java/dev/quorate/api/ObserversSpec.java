@@ -7,7 +7,9 @@ import io.fabric8.generator.annotation.Min;
 /** Settings of the observers, the members that do not vote ({@code spec.observers}). */
 @ResourcePart
 public record ObserversSpec(
-    @JsonPropertyDescription("Number of observers, 0 to 100. Default: 0.")
+    @JsonPropertyDescription(
+            "Number of observers, 0 to 100. When you remove the last observers, their StatefulSet, their"
+                + " Service and retained PVCs stay. Default: 0.")
         @Min(0)
         @Max(100)
         @Change(Cost.MEMBERSHIP_CHANGE)

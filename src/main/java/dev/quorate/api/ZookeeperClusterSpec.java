@@ -92,12 +92,14 @@ public record ZookeeperClusterSpec(
         ClientServiceSpec clientService,
     @JsonPropertyDescription(
             "Enables TLS, by default with certificates that the operator issues. Enabling or"
-                + " disabling TLS on a running ensemble causes three automatic rolling restarts. If"
+                + " disabling TLS on a running ensemble causes three automatic rolling restarts."
+                + " The operator's Secrets stay when you remove this object or its fields. If"
                 + " unset, all traffic is plaintext, including passwords.")
         TlsSpec tls,
     @JsonPropertyDescription(
             "Enables SASL authentication of clients, with DIGEST-MD5 or Kerberos. Adding or removing"
-                + " this object causes a rolling restart. If unset, clients cannot log in with SASL.")
+                + " this object causes a rolling restart. The operator's Secrets stay when you remove it."
+                + " If unset, clients cannot log in with SASL.")
         SaslSpec sasl,
     @JsonPropertyDescription(
             "Creates a NetworkPolicy that restricts access to the members. Members and the"
