@@ -51,7 +51,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [simulation, campaign, crash, roll, versions, tls, clients, sasl, membership, storage, cli, failure, diagnosis, gameday,
-          mistakes, idle, apiserver, kubernetes, prometheus]
+          mistakes, edits, idle, apiserver, kubernetes, prometheus]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -33,7 +33,7 @@ AREAS = {
         main("ensemble/planner/auth/*", "application/sasl/*", "*Sasl*", "*Kerberos*") + ["src/member/*"],
     ),
     "diagnostic rules, polling of members": ("diagnosis gameday", main("ensemble/diagnosis/*", "ensemble/monitor/*")),
-    "validation, status messages": ("mistakes", main("ensemble/validation/*", "ensemble/status/*")),
+    "validation, status messages": ("mistakes edits", main("ensemble/validation/*", "ensemble/status/*")),
     "the control loop, caches, leases": (
         "crash failure idle",
         main("ensemble/observe/*", "ensemble/reconcile/*", "operator/*", "runtime/client/*", "runtime/lease/*", "runtime/loop/*")

@@ -146,6 +146,11 @@ LOCAL_PARTS = [
         ],
     ),
     Part(
+        "edits",
+        "edits and reverts every field, and deletes every object, in a running, stopped, paused or blocked ensemble",
+        local("edits", "-Dquorate.edits=all"),
+    ),
+    Part(
         "idle",
         "ten idle minutes, then restarts and edits that must not cause any write",
         local("idle", "-Dquorate.rest.seconds=600"),

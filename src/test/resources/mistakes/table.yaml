@@ -28,7 +28,6 @@
 # provisions no volume for the VolumeAttributesClass glod. The cluster has one node.
 
 ensemble:
-  version: 3.9.6
   jvm: {heap: 96Mi}
   pod: {resources: {limits: {memory: 256Mi}, requests: {cpu: 50m}}}
   storage: {data: {size: 1Gi}}
@@ -38,7 +37,7 @@ setups:
     kind: ZookeeperCluster
     needs: [objects]
     rows:
-      - {field: version, wrong: 3.9.66, outcome: {reports: ImageUnavailable}}
+      - {field: version, wrong: 3.9.66, outcome: {reports: ImageUnavailable}, knownFault: [create, edit]}
       - {field: image, wrong: "docker.io/library/zookeper:3.9.6", outcome: {reports: ImageUnavailable}}
       - {field: replicas, wrong: 2, outcome: rejected}
       - {field: paused, wrong: true, outcome: {reports: Paused=True}}
@@ -211,6 +210,7 @@ setups:
     kind: ZookeeperCluster
     rows:
       - {field: replicas, right: 3, wrong: 1, outcome: works}
+      - {field: version, right: 3.9.6, wrong: 3.9.66, outcome: {reports: ImageUnavailable}}
 
   - name: numbered
     kind: ZookeeperCluster

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.List;
@@ -36,6 +37,15 @@ final class FakeCertManager
             subresources: {status: {}}
             schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
       """;
+  static final ResourceDefinitionContext CERTIFICATES =
+      new ResourceDefinitionContext.Builder()
+          .withGroup("cert-manager.io")
+          .withVersion("v1")
+          .withKind("Certificate")
+          .withPlural("certificates")
+          .withNamespaced(true)
+          .build();
+
   private static final Map<String, String> ISSUER =
       Map.of("name", "company", "kind", "ClusterIssuer", "group", "cert-manager.io");
 
@@ -47,11 +57,7 @@ final class FakeCertManager
     this.client = client;
     this.ca = ca;
     client.resource(CRD).create();
-    informer =
-        client
-            .genericKubernetesResources("cert-manager.io/v1", "Certificate")
-            .inAnyNamespace()
-            .inform(this);
+    informer = client.genericKubernetesResources(CERTIFICATES).inAnyNamespace().inform(this);
   }
 
   @Override

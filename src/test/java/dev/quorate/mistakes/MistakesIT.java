@@ -25,7 +25,7 @@ class MistakesIT {
   private static final String SELECTION = "quorate.mistakes";
 
   /** A lane mostly waits, for probes and for the operator. */
-  private static final int LANES_PER_CORE = 4;
+  static final int LANES_PER_CORE = 4;
 
   private final ExecutorService executor =
       Executors.newFixedThreadPool(LANES_PER_CORE * Runtime.getRuntime().availableProcessors());
@@ -49,7 +49,7 @@ class MistakesIT {
   private Stream<DynamicTest> run(Predicate<Case> isSelected) throws Exception {
     List<Case> cases = Table.cases().stream().filter(Case::applies).filter(isSelected).toList();
     assertThat(cases).as("the selected cases").isNotEmpty();
-    platform = new Platform();
+    platform = new Platform("mistakes");
     var lanes = Lane.of(platform, Trial.of(cases));
     lanes.forEach(executor::execute);
     return lanes.stream()

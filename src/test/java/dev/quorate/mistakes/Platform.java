@@ -22,17 +22,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The local cluster and the operator that all trials share, with services that start on demand. */
 final class Platform implements AutoCloseable {
-  private static final Path FOLDER = Path.of("target", "scenarios", "mistakes").toAbsolutePath();
 
-  private final LocalCluster local = LocalCluster.start(LocalClusterOptions.defaults(FOLDER));
-  private final FakeCertManager certManager =
-      new FakeCertManager(local.client(), new ExternalCa("EC"));
-  private final UserShell shell = UserShell.create(FOLDER, local.kubeconfig());
+  private final Path folder;
+  private final LocalCluster local;
+  private final FakeCertManager certManager;
+  private final UserShell shell;
   private final AtomicInteger namespaces = new AtomicInteger();
   private final Map<Object, FutureTask<?>> shared = new ConcurrentHashMap<>();
   private S3TestServer s3;
 
-  Platform() throws IOException, GeneralSecurityException {
+  /**
+   * @param name the folder in {@code target/scenarios} that gets the logs and the transcript
+   */
+  Platform(String name) throws IOException, GeneralSecurityException {
+    folder = Path.of("target", "scenarios", name).toAbsolutePath();
+    local = LocalCluster.start(LocalClusterOptions.defaults(folder));
+    certManager = new FakeCertManager(local.client(), new ExternalCa("EC"));
+    shell = UserShell.create(folder, local.kubeconfig());
     Policies.install(local);
     var settings = new HashMap<>(SlowMachineSettings.OPERATOR_ENV);
     settings.put("QUORATE_RESYNC", "5s");
@@ -57,7 +63,7 @@ final class Platform implements AutoCloseable {
 
   synchronized S3TestServer s3() throws IOException {
     if (s3 == null) {
-      s3 = S3TestServer.start(Files.createDirectories(FOLDER.resolve("s3")), "127.0.0.1");
+      s3 = S3TestServer.start(Files.createDirectories(folder.resolve("s3")), "127.0.0.1");
     }
     return s3;
   }
@@ -87,7 +93,7 @@ final class Platform implements AutoCloseable {
   synchronized void record(String text) {
     try {
       Files.writeString(
-          FOLDER.resolve("transcript.txt"),
+          folder.resolve("transcript.txt"),
           text,
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);

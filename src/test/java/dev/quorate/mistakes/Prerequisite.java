@@ -29,7 +29,9 @@ enum Prerequisite {
   BUCKET,
   /** The Secret {@code company} with a certificate for the members, and its CA. */
   CERTIFICATE,
-  /** The Secret {@code keytab} for the principal {@code zookeeper/zk@EXAMPLE.COM}. */
+  /**
+   * The Secret {@code keytab} for {@code zookeeper/zk} and {@code zookeeper/new} in EXAMPLE.COM.
+   */
   KEYTAB,
   /** A running ensemble {@code zk} with one voter and with data. */
   ENSEMBLE,
@@ -103,12 +105,25 @@ enum Prerequisite {
     sandbox.client().resource(secret).create();
   }
 
-  /** Returns a keytab with one AES-256 key, in Base64. Members start without a KDC. */
+  /** Returns a keytab in Base64. Members start without a KDC. */
   private static String keytab() throws IOException {
+    var file = new ByteArrayOutputStream();
+    var header = new DataOutputStream(file);
+    header.writeShort(0x502);
+    for (String host : List.of("zk", "new")) {
+      var entry = keytabEntry(host);
+      header.writeInt(entry.length);
+      file.write(entry);
+    }
+    return Base64.getEncoder().encodeToString(file.toByteArray());
+  }
+
+  /** Returns one AES-256 key. */
+  private static byte[] keytabEntry(String host) throws IOException {
     var entry = new ByteArrayOutputStream();
     var fields = new DataOutputStream(entry);
     fields.writeShort(2); // the number of components of the principal
-    for (String part : List.of("EXAMPLE.COM", "zookeeper", "zk")) {
+    for (String part : List.of("EXAMPLE.COM", "zookeeper", host)) {
       fields.writeUTF(part);
     }
     fields.writeInt(1); // the name type
@@ -116,12 +131,7 @@ enum Prerequisite {
     fields.writeByte(1); // the key version
     fields.writeShort(18); // the key type
     fields.writeUTF("k".repeat(32));
-    var file = new ByteArrayOutputStream();
-    var header = new DataOutputStream(file);
-    header.writeShort(0x502);
-    header.writeInt(entry.size());
-    entry.writeTo(file);
-    return Base64.getEncoder().encodeToString(file.toByteArray());
+    return entry.toByteArray();
   }
 
   private static void startEnsemble(Sandbox sandbox, ObjectNode spec) {

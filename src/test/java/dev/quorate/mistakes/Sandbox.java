@@ -1,8 +1,12 @@
 package dev.quorate.mistakes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.ensemble.observe.ClusterObjectReader;
+import dev.quorate.model.Labels;
 import dev.quorate.testing.Eventually;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import java.io.ByteArrayInputStream;
@@ -13,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A namespace with at most one ensemble, which has the name {@code zk}. */
 final class Sandbox implements AutoCloseable {
@@ -58,6 +63,24 @@ final class Sandbox implements AutoCloseable {
 
   Clients clients() {
     return new Clients(client);
+  }
+
+  List<Pod> memberPods() {
+    var labels = Labels.clusterSelector(ENSEMBLE);
+    return client.pods().withLabels(labels).withLabel(Labels.ROLE).list().getItems();
+  }
+
+  /** Returns the objects that the operator maintains for all resources, with their PVCs. */
+  Stream<HasMetadata> managedObjects() {
+    var builtIn =
+        ClusterObjectReader.TYPES.stream()
+            .filter(type -> type != Pod.class)
+            .<HasMetadata>flatMap(type -> client.resources(type).list().getItems().stream())
+            .filter(object ->
+                object.getMetadata().getLabels().keySet().stream()
+                    .anyMatch(label -> label.startsWith(Labels.GROUP)));
+    var certificates = client.genericKubernetesResources(FakeCertManager.CERTIFICATES).list();
+    return Stream.concat(builtIn, certificates.getItems().stream());
   }
 
   /** Defines what {@code $NAME} stands for in manifests and messages. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,23 +31,54 @@ record Snapshot(SortedMap<String, String> values) {
           ".*/(clusterIP|nodePort|volumeName|hostAliases|app.kubernetes.io/|%s/).*"
               .formatted(Labels.GROUP));
 
-  private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{8,}\\b");
+  private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{8,}(-[0-9a-f]{4,})*\\b");
 
+  /** What the operator only keeps for later. It shows an edit that has no other effect yet. */
+  private static final Pattern RECORDS =
+      Pattern.compile("ConfigMap/zk-accepted-spec/.*|.*/volumeClaimTemplates/.*");
+
+  /** Reads the StatefulSets, Services, NetworkPolicy and PVCs. */
   static Snapshot of(Sandbox sandbox) {
     var snapshot = new Snapshot(new TreeMap<>());
-    var serialization = sandbox.client().getKubernetesSerialization();
     TYPES.stream()
         .flatMap(type -> list(sandbox, type))
+        .forEach(object -> snapshot.addObject(sandbox, object));
+    return snapshot.withoutRandomParts(sandbox);
+  }
+
+  /** Reads all objects with their owners and data, and asks the members for their settings. */
+  static Snapshot ofEverything(Sandbox sandbox) {
+    var snapshot = new Snapshot(new TreeMap<>());
+    sandbox
+        .managedObjects()
         .forEach(object -> {
-          var json = serialization.convertValue(object, JsonNode.class);
-          String name = object.getKind() + "/" + object.getMetadata().getName();
-          for (String part : List.of("/metadata/labels", "/metadata/annotations", "/spec")) {
-            snapshot.add(name + part, json.at(part));
-          }
+          String name = snapshot.addObject(sandbox, object);
+          var owners = object.getMetadata().getOwnerReferences().stream();
+          snapshot.values.put(name + "/owners", owners.map(o -> o.getKind()).toList().toString());
+          snapshot.add(name + "/data", ObjectData.of(object));
         });
-    snapshot.values.replaceAll((_, value) ->
-        HASH.matcher(value.replace(sandbox.namespace(), "NAMESPACE")).replaceAll("HASH"));
-    return snapshot;
+    sandbox
+        .clients()
+        .servers()
+        .forEach((pod, address) -> snapshot.add("Server/" + pod, ObjectData.ofServer(address)));
+    return snapshot.withoutRandomParts(sandbox);
+  }
+
+  private String addObject(Sandbox sandbox, HasMetadata object) {
+    var json = sandbox.client().getKubernetesSerialization().convertValue(object, JsonNode.class);
+    String name = object.getKind() + "/" + object.getMetadata().getName();
+    for (String part : List.of("/metadata/labels", "/metadata/annotations", "/spec")) {
+      add(name + part, json.at(part));
+    }
+    return name;
+  }
+
+  private Snapshot withoutRandomParts(Sandbox sandbox) {
+    UnaryOperator<String> clean =
+        text -> HASH.matcher(text.replace(sandbox.namespace(), "NAMESPACE")).replaceAll("HASH");
+    var cleaned = new TreeMap<String, String>();
+    values.forEach((path, value) -> cleaned.put(clean.apply(path), clean.apply(value)));
+    return new Snapshot(cleaned);
   }
 
   private static <T extends HasMetadata> Stream<T> list(Sandbox sandbox, Class<T> type) {
@@ -64,11 +96,29 @@ record Snapshot(SortedMap<String, String> values) {
     }
   }
 
-  List<String> differencesFrom(Snapshot expected) {
-    return Stream.concat(expected.values.keySet().stream(), values.keySet().stream())
+  /** Returns the paths whose values differ. */
+  List<String> changesSince(Snapshot earlier) {
+    return Stream.concat(earlier.values.keySet().stream(), values.keySet().stream())
         .distinct()
-        .filter(path -> !Objects.equals(expected.values.get(path), values.get(path)))
-        .filter(path -> !expected.isRetained(path))
+        .filter(path -> !Objects.equals(earlier.values.get(path), values.get(path)))
+        .toList();
+  }
+
+  /** Returns the paths by which to judge whether an edit is in effect. */
+  List<String> decisiveChangesSince(Snapshot earlier) {
+    var changes = changesSince(earlier);
+    var effects = changes.stream().filter(RECORDS.asMatchPredicate().negate()).toList();
+    return effects.isEmpty() ? changes : effects;
+  }
+
+  List<String> differencesFrom(Snapshot expected) {
+    return differencesFrom(
+        expected, changesSince(expected).stream().filter(p -> !expected.isRetained(p)).toList());
+  }
+
+  List<String> differencesFrom(Snapshot expected, List<String> paths) {
+    return changesSince(expected).stream()
+        .filter(paths::contains)
         .map(path ->
             "%s is %s instead of %s".formatted(path, values.get(path), expected.values.get(path)))
         .toList();

@@ -9,7 +9,10 @@ import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,9 +22,19 @@ import java.util.concurrent.atomic.AtomicReference;
 /** The custom resource in which the mistake is made. */
 record Subject(Sandbox sandbox, String kind, String name) {
   private static final int UNPROCESSABLE = 422;
+  private static final String NO_STATUS = "no status for the current spec";
 
   void apply(ObjectNode spec) {
     sandbox.apply(Specs.manifest(kind, name, spec).toString());
+  }
+
+  /** Saves the wait for the next periodic reconciliation. */
+  void triggerReconciliation() {
+    resource()
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\": {\"annotations\": {\"example.com/at\": \"%s\"}}}"
+                .formatted(Instant.now()));
   }
 
   /** Applies the spec, and returns the message if the API server rejects it. */
@@ -61,6 +74,13 @@ record Subject(Sandbox sandbox, String kind, String name) {
     return seen.get();
   }
 
+  /** Like {@link #status}, but fails until the operator has seen the current spec. */
+  String currentStatus() {
+    String status = status();
+    assertThat(status).isNotEqualTo(NO_STATUS);
+    return status;
+  }
+
   /** Returns the conditions, blockers and member states, if they refer to the current spec. */
   String status() {
     var resource =
@@ -71,7 +91,7 @@ record Subject(Sandbox sandbox, String kind, String name) {
     if (resource == null
         || resource.at("/metadata/generation").asLong()
             != resource.at("/status/observedGeneration").asLong()) {
-      return "no status for the current spec";
+      return NO_STATUS;
     }
     var lines = new StringJoiner("\n");
     for (var condition : resource.at("/status/conditions")) {

@@ -15,17 +15,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the table of mistakes, whose header describes its format. */
+/** Reads the table of mistakes and the table of edits, whose headers describe their formats. */
 final class Table {
   static final Path FOLDER = Path.of("src/test/resources/mistakes");
   static final Path FILE = FOLDER.resolve("table.yaml");
+  static final Path EDITS_FILE = FOLDER.resolve("edits.yaml");
 
   private static final ObjectMapper YAML =
       YAMLMapper.builder()
           .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
           .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
           .build();
-  private static final Content CONTENT = read();
+  private static final Content CONTENT = read(FILE, Content.class);
 
   private Table() {}
 
@@ -79,6 +80,10 @@ final class Table {
 
   static List<Case> cases() {
     return CONTENT.setups().stream().flatMap(Table::casesOf).toList();
+  }
+
+  static List<EditSetup> editSetups() {
+    return List.of(read(EDITS_FILE, EditSetup[].class));
   }
 
   /** Returns the spec of a small ensemble, on which every setup builds. */
@@ -143,9 +148,9 @@ final class Table {
     return result;
   }
 
-  private static Content read() {
+  private static <T> T read(Path file, Class<T> type) {
     try {
-      return YAML.readValue(FILE.toFile(), Content.class);
+      return YAML.readValue(file.toFile(), type);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

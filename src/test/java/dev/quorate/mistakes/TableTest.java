@@ -2,17 +2,11 @@ package dev.quorate.mistakes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.testing.FieldCase;
 import dev.quorate.testing.Yaml;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,19 +16,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TableTest {
   private static final List<Case> CASES = Table.cases();
 
-  static List<Path> crds() throws IOException {
-    try (var files = Files.list(Path.of("crds"))) {
-      return files.filter(file -> file.getFileName().toString().startsWith("zookeeper")).toList();
-    }
-  }
-
   @ParameterizedTest
-  @MethodSource("crds")
-  void everySpecFieldHasARow(Path file) throws IOException {
-    var crd = new YAMLMapper().readTree(file.toFile());
-    String kind = crd.at("/spec/names/kind").asText();
-    var fields =
-        fieldsOf("", crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec")).toList();
+  @MethodSource("dev.quorate.mistakes.Schema#all")
+  void everySpecFieldHasARow(Schema schema) {
+    String kind = schema.kind();
+    var fields = schema.fields().stream().map(Schema.Field::path).toList();
     var rows = CASES.stream().filter(c -> c.setup().kind().equals(kind)).map(Case::field).toList();
 
     assertThat(fields)
@@ -45,18 +31,6 @@ class TableTest {
         .filteredOn(row -> fields.stream().noneMatch(field -> (field + ".").startsWith(row + ".")))
         .as("rows without a field in %s", kind)
         .isEmpty();
-  }
-
-  /** A list, a map, and a Kubernetes type such as {@code pod.affinity} each count as one field. */
-  private static Stream<String> fieldsOf(String path, JsonNode schema) {
-    if (!schema.has("properties") || path.matches("(observers\\.)?pod\\.\\w+")) {
-      return Stream.of(path);
-    }
-    String prefix = path.isEmpty() ? "" : path + ".";
-    return schema
-        .get("properties")
-        .propertyStream()
-        .flatMap(field -> fieldsOf(prefix + field.getKey(), field.getValue()));
   }
 
   @Test
