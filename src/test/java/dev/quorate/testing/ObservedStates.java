@@ -300,6 +300,14 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
     return this;
   }
 
+  /** Also lists the data PVCs of the first voters as objects, as the real observation does. */
+  public ObservedStates pvcObjects(int voters) {
+    for (int ordinal = 0; ordinal < voters; ordinal++) {
+      object(new LiveObjectBuilder("PersistentVolumeClaim", "data-zk-" + ordinal).build());
+    }
+    return this;
+  }
+
   public ObservedStates pvcTemplates(PersistentVolumeClaim... templates) {
     statefulSets.templates = Optional.of(List.of(templates));
     return this;

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** A PVC that somebody has deleted keeps its data only as long as its pod exists. */
 class TerminatingPvcTest {
   private static List<String> next(Ensembles spec, int voters) {
-    var states = ObservedStates.healthy(voters).restartRequested(1).pvcTerminating(1);
+    var states =
+        ObservedStates.healthy(voters).pvcObjects(voters).restartRequested(1).pvcTerminating(1);
     var steps = new PlannerFixture().nextSteps(spec.build(), states);
     assertThat(steps).endsWith("wait for VolumeTerminating zk-0");
     return steps.subList(0, steps.size() - 1);

@@ -16,7 +16,12 @@ class PlannedOutageTest {
   private static final Ensemble STOPPED = Ensembles.of(3).stopped().build();
 
   private static ObservedStates withoutPods() {
-    return ObservedStates.healthy(3).replicas(0).podMissing(1).podMissing(2).podMissing(3);
+    return ObservedStates.healthy(3)
+        .pvcObjects(3)
+        .replicas(0)
+        .podMissing(1)
+        .podMissing(2)
+        .podMissing(3);
   }
 
   private static ReconcileSequence stoppedEnsemble() {
