@@ -37,15 +37,9 @@ final class ZnodeQuotaParser {
               .formatted(spec.bytes()));
     }
     boolean isHard = spec.enforcement() == QuotaEnforcement.HARD;
-    if (isHard && !"true".equals(ensemble.ensemble().config().get("enforceQuota"))) {
-      return invalid(
-          "spec.quota.enforcement: Hard requires spec.config: {enforceQuota: \"true\"} in the"
-              + " ZookeeperCluster; set that key, or use Soft");
-    }
-    if (isHard && !ensemble.running().enforcesQuotas()) {
-      return new DesiredQuota.Invalid(
-          ensemble.waitForRestart(
-              "with enforceQuota, which spec.quota.enforcement: Hard requires"));
+    var unenforced = isHard ? checkEnforcement(ensemble) : Optional.<ConditionValue>empty();
+    if (unenforced.isPresent()) {
+      return new DesiredQuota.Invalid(unenforced.get());
     }
     var conflict = competitors.findQuotaConflict();
     if (conflict.isPresent()) {
@@ -54,6 +48,21 @@ final class ZnodeQuotaParser {
     var nodes = spec.nodes() == null ? OptionalLong.empty() : OptionalLong.of(spec.nodes());
     var bytes = parseBytes(spec).stream().mapToLong(BigDecimal::longValueExact).findFirst();
     return new DesiredQuota.Limited(new TreeQuota(nodes, bytes, isHard));
+  }
+
+  /** Returns why the members would not enforce a hard quota. */
+  private static Optional<ConditionValue> checkEnforcement(CachedEnsemble ensemble) {
+    if (!"true".equals(ensemble.ensemble().config().get("enforceQuota"))) {
+      return Optional.of(
+          ConditionValue.invalidSpec(
+              "spec.quota.enforcement: Hard requires spec.config: {enforceQuota: \"true\"} in the"
+                  + " ZookeeperCluster; set that key, or use Soft"));
+    }
+    return ensemble.running().enforcesQuotas()
+        ? Optional.empty()
+        : Optional.of(
+            ensemble.waitForRestart(
+                "with enforceQuota, which spec.quota.enforcement: Hard requires"));
   }
 
   private static DesiredQuota invalid(String message) {
