@@ -51,7 +51,10 @@ final class Platform implements AutoCloseable {
     return local;
   }
 
+  /** Also discards the API server's past requests and objects, which would fill the heap. */
   Sandbox newSandbox() {
+    local.api().requestLog().clear();
+    local.api().compact();
     return new Sandbox(this, "trial-%03d".formatted(namespaces.incrementAndGet()));
   }
 
