@@ -227,7 +227,7 @@ final class TroubledEnsemble {
         .filter(id -> !isCured(id))
         .forEach(id -> incident.problem().affect(states, id));
     elect(states);
-    return VolumeStateBuilder.of(Role.VOTER, states.build()).build();
+    return VolumeStateBuilder.of(Role.VOTER, states.pvcObjects(incident.voters()).build()).build();
   }
 
   private boolean isCured(int id) {
