@@ -82,16 +82,7 @@ class ProtectionApiServerIT {
     Eventually.passes(() -> kubectl.runOrFail(objects, "apply", "-n", namespace, "-f", "-"));
     if (formed) {
       var status = "{\"status\":{\"formed\":{\"configVersion\":\"100000000\"}}}";
-      kubectl.runOrFail(
-          "",
-          "patch",
-          "zkc/zk",
-          "-n",
-          namespace,
-          "--subresource=status",
-          "--type=merge",
-          "-p",
-          status);
+      patchStatus(namespace, status);
       Eventually.passes(() ->
           assertThat(delete("namespace " + namespace + " --dry-run=server").text())
               .contains(ALLOW));
@@ -255,11 +246,7 @@ class ProtectionApiServerIT {
     Eventually.passes(() -> assertThat(delete("zkc --all -n closing").exitCode()).isZero());
   }
 
-  /** The spec has the default, Retain, and the annotation allows the deletion. */
-  private void createEnsembleThatDeletesPvcs(String namespace, String roles) {
-    createEnsemble(namespace, true);
-    kubectl.runOrFail("", "annotate", "zkc/zk", "-n", namespace, ALLOW);
-    var status = "{\"status\":{\"deletesPvcsOf\":%s}}".formatted(roles);
+  private void patchStatus(String namespace, String patch) {
     kubectl.runOrFail(
         "",
         "patch",
@@ -269,7 +256,15 @@ class ProtectionApiServerIT {
         "--subresource=status",
         "--type=merge",
         "-p",
-        status);
+        patch);
+  }
+
+  /** The spec has the default, Retain, and the annotation allows the deletion. */
+  private void createEnsembleThatDeletesPvcs(String namespace, String roles) {
+    createEnsemble(namespace, true);
+    kubectl.runOrFail("", "annotate", "zkc/zk", "-n", namespace, ALLOW);
+    var status = "{\"status\":{\"deletesPvcsOf\":%s}}".formatted(roles);
+    patchStatus(namespace, status);
   }
 
   @Test

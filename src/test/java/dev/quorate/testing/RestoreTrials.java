@@ -23,6 +23,11 @@ public final class RestoreTrials {
 
   /** Returns an ensemble of three voters that requests an in-place restore of the given backup. */
   public static Ensemble of(String backup) {
+    return Ensembles.of(3).restoreInPlace(source(backup)).build();
+  }
+
+  /** Returns a backup on the PVC {@code backups}. */
+  public static RestoreSource source(String backup) {
     var storage =
         new BackupStorage(
             "ns/zk",
@@ -30,14 +35,8 @@ public final class RestoreTrials {
             Optional.empty(),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
-    return Ensembles.of(3)
-        .restoreInPlace(
-            new RestoreSource(
-                new JobImage("quorate:1", List.of()),
-                Optional.of(backup),
-                Optional.empty(),
-                storage))
-        .build();
+    return new RestoreSource(
+        new JobImage("quorate:1", List.of()), Optional.of(backup), Optional.empty(), storage);
   }
 
   public static LiveObject failed(Ensemble ensemble) {

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.MemberRecords;
-import dev.quorate.model.RestoreSource;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RestoreTrials;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -83,19 +81,6 @@ class RestoredEnsembleTest {
   }
 
   private static Ensemble restoring(int voters) {
-    var storage =
-        new BackupStorage(
-            "ns/zk",
-            Optional.of("backups"),
-            Optional.empty(),
-            Optional.empty(),
-            BackupStorage.PodIdentity.DEFAULT);
-    var backup =
-        new RestoreSource(
-            new JobImage("quorate:1", List.of()),
-            Optional.of("nightly"),
-            Optional.empty(),
-            storage);
-    return Ensembles.of(voters).restore(backup).requireApproval().build();
+    return Ensembles.of(voters).restore(RestoreTrials.source("nightly")).requireApproval().build();
   }
 }
