@@ -26,7 +26,7 @@ public final class RestoreTrials {
     return Ensembles.of(3).restoreInPlace(source(backup)).build();
   }
 
-  /** Returns a backup on the PVC {@code backups}. */
+  /** Returns the given backup on a PVC named "backups". */
   public static RestoreSource source(String backup) {
     var storage =
         new BackupStorage(
