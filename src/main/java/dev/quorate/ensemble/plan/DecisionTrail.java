@@ -17,20 +17,25 @@ public final class DecisionTrail {
     return withNames(later, namesOf(earlier), namesOf(later));
   }
 
-  /** Returns what a check has made of a result. The check is named only if it changed something. */
+  /** Puts a name after those that the result has. */
+  public static RuleResult endWith(RuleResult result, String name) {
+    return withNames(result, namesOf(result), List.of(name));
+  }
+
+  /**
+   * Returns what a check has made of a result. The check is named only if it changed something, and
+   * has not added a more specific name itself.
+   */
   public static RuleResult revise(RuleResult before, String check, RuleResult after) {
-    return after.equals(before) ? before : withNames(after, namesOf(before), List.of(check));
+    if (after.equals(before)) {
+      return before;
+    }
+    var added = namesOf(before).containsAll(namesOf(after)) ? List.of(check) : namesOf(after);
+    return withNames(after, namesOf(before), added);
   }
 
   private static List<String> namesOf(RuleResult result) {
-    return switch (result) {
-      case RuleResult.NotApplicable _ -> List.of();
-      case RuleResult.Act act -> act.stage().decidedBy();
-      case RuleResult.Disrupt disruption -> disruption.stage().decidedBy();
-      case RuleResult.Held held -> held.stage().decidedBy();
-      case RuleResult.Wait wait -> wait.stage().decidedBy();
-      case RuleResult.Report report -> report.stage().decidedBy();
-    };
+    return result.findStage().map(Stage::decidedBy).orElse(List.of());
   }
 
   private static RuleResult withNames(RuleResult result, List<String> first, List<String> last) {

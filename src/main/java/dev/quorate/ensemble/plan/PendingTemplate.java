@@ -55,12 +55,12 @@ public record PendingTemplate(
         .isPresent();
   }
 
-  /**
-   * Whether the result would delete a StatefulSet, and with it the only copy of a held template.
-   */
-  public static boolean wouldLoseTemplate(PlanInput input, RuleResult result) {
+  /** Skips a result that would delete a StatefulSet, and with it the only copy of a held template. */
+  public static RuleResult skipIfLost(PlanInput input, RuleResult result) {
     return result instanceof RuleResult.Act(_, Action.OrphanPods orphan)
-        && of(input, input.roleOf(orphan.statefulSet())).isPresent();
+            && of(input, input.roleOf(orphan.statefulSet())).isPresent()
+        ? RuleResult.notApplicable()
+        : result;
   }
 
   /** Whether the API server refuses to create a pod from the live template. */

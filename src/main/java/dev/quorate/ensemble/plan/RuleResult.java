@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.plan;
 
+import java.util.Optional;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.time.Instant;
@@ -26,7 +27,7 @@ public sealed interface RuleResult {
    * The action starts a disruption: it disturbs a serving member, or adds a member, to apply a
    * change. It runs only if the {@code DisruptionPolicy} allows it. Later rules are not evaluated.
    */
-  record Disrupt(Stage stage, Action action) implements RuleResult {}
+  record Disrupt(Stage stage, Action.Disruptive action) implements RuleResult {}
 
   /**
    * A disruption may not start yet.
@@ -57,13 +58,30 @@ public sealed interface RuleResult {
    */
   record Report(Stage stage, List<Blocker> blockers) implements RuleResult {}
 
+  /** Returns the stage; empty if the rule does not apply. */
+  default Optional<Stage> findStage() {
+    return switch (this) {
+      case NotApplicable _ -> Optional.empty();
+      case Act act -> Optional.of(act.stage());
+      case Disrupt disruption -> Optional.of(disruption.stage());
+      case Held held -> Optional.of(held.stage());
+      case Wait wait -> Optional.of(wait.stage());
+      case Report report -> Optional.of(report.stage());
+    };
+  }
+
+  /** Returns the action, if the result has one. */
+  default Optional<Action> findAction() {
+    return switch (this) {
+      case Act act -> Optional.of(act.action());
+      case Disrupt disruption -> Optional.of(disruption.action());
+      case NotApplicable _, Held _, Wait _, Report _ -> Optional.empty();
+    };
+  }
+
   /** Whether the action removes a voter from the dynamic configuration. */
   default boolean removesVoter() {
-    return switch (this) {
-      case Act(Stage _, Action.Reconfigure change) -> change.removesVoter();
-      case Disrupt(Stage _, Action.Reconfigure change) -> change.removesVoter();
-      default -> false;
-    };
+    return findAction().orElse(null) instanceof Action.Reconfigure change && change.removesVoter();
   }
 
   /**
@@ -71,7 +89,9 @@ public sealed interface RuleResult {
    * serving cannot disturb it, so it bypasses the {@code DisruptionPolicy}.
    */
   static RuleResult disruptIfServing(PlanInput input, MemberId member, Act act) {
-    return input.isServing(member) ? new Disrupt(act.stage(), act.action()) : act;
+    return input.isServing(member) && act.action() instanceof Action.Disruptive action
+        ? new Disrupt(act.stage(), action)
+        : act;
   }
 
   /** Reports the blockers; not applicable if there are none. */

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.Blocker;
@@ -68,44 +69,20 @@ import java.util.function.Function;
 
 /**
  * Lists every check that can make the operator wait, and the exemptions from it, in the order of
- * evaluation. The debug log shows the names of those that decided a plan as {@code decidedBy}. It
- * omits the rules that did not apply, or that a guard has skipped.
+ * evaluation. The debug log shows the names of those that decided a plan as {@code decidedBy}.
  *
  * <ol>
- *   <li>{@link #earlyExit} and {@link #PRECONDITIONS}: if one applies, the spec is not applied.
- *       After a failed precondition, {@code UpkeepStep} maintains the last accepted spec.
- *   <li>{@link #RULES}: the first rule that acts, waits or reports decides the plan.
- *   <li>{@link #RESTART_GATE}: a rolling restart waits for the first check that fails. The rules
- *       themselves check {@code spec.rollout.paused}, which holds only planned restarts.
- *   <li>{@link #GUARDS} can change the result of any rule.
- *   <li>{@link #DISRUPTION_POLICY} holds back a {@link RuleResult.Disrupt} at its first closed
- *       gate. Later rules may then heal a member or finish an operation, but start no disruption.
- *       Before them, {@code JoinQueueSteps.removeWaitingPods} removes pods that wait to join,
- *       unless the hold is for a change slot or there are fewer than three voters.
- *   <li>{@code UrgentExpansion} replaces a wait or a hold with a requested volume expansion, if all
- *       voters are synced and the policy allows the expansion.
- *   <li>{@link TemplateHold} keeps a new pod template out of the StatefulSet until the result needs
- *       it, and then delays that result until the template is in effect. It releases a template
- *       early if the live one cannot start pods, or if members are down or stopped and nothing
- *       could hold the change back. A rejected dry run prevents any release. {@code
- *       PendingTemplate} exempts reverts, bootstraps, restores, the start of an adoption, and the
- *       first observers.
- *   <li>{@code JoinQueueSteps.afterPreviousJoinIsRecorded} delays the next join by one
- *       reconciliation.
- *   <li>{@code PlanStep} adds the checks that need API requests or shared state. It plans again
- *       after requesting a change slot, and after a rejected dry run of the new pod. It discards
- *       the plan if a destructive request cannot be recorded ({@code RequestStep.recordPlan}), or
- *       if a recreated ensemble lacks its SASL logins ({@code
- *       AffectedUserFinder.findMissingLogins}).
- *   <li>{@code PlanExecutor} skips a disruptive action if the state has changed (invariant I8), or
- *       if the remaining voters fail the write check (invariant I1).
+ *   <li>{@link #earlyExit} and {@link #PRECONDITIONS}: if one applies, the spec is not applied, and
+ *       {@code UpkeepStep} maintains the last accepted one.
+ *   <li>{@link #RULES}: the first rule that acts, waits or reports decides. The rules that restart
+ *       members share the {@link #RESTART_GATE}.
+ *   <li>{@link #ADJUSTMENTS} can change that result. One of them is the {@link #DISRUPTION_POLICY}.
+ *   <li>{@code PlanStep} and {@code PlanExecutor} add the checks that need API requests.
  * </ol>
  *
  * <p>{@link RoutineActions}, {@code AutomaticExpansion} and {@code EvictionPause} disturb no
  * member, so no gate holds them back. Only the deletion of PVCs, old ConfigMaps and the Services of
- * former voters waits until no rule acts or waits. {@code Planner.withTemporaryThirdVoter} and
- * {@code LogFileSizes} adjust the spec before step 1, and {@code NextTlsStage} and {@code
- * NextAuthStage} decide which stage of it is desired.
+ * former voters waits until no rule acts or waits.
  */
 final class DecisionOrder {
   private static final Set<Reason> SCALING = Set.of(Reason.ADDING_MEMBER, Reason.REMOVING_MEMBER);
@@ -142,7 +119,7 @@ final class DecisionOrder {
           (input, _) -> MemberAvailability.unsyncedVoter(input));
 
   /**
-   * Step 3, declared before the rules because they use it. All checks must pass, so the order
+   * The checks before a restart, declared before the rules because they use it. The rules themselves check {@code spec.rollout.paused}, which holds only planned restarts. All checks must pass, so the order
    * decides which one is reported: members come first, because their absence also unsettles
    * clients. Healing, quarantine, data repair, adoption, migration and the password change of a
    * joining member delete pods without this gate.
@@ -202,13 +179,12 @@ final class DecisionOrder {
           // Before the rolling restart, so that no member restarts only to be removed.
           rule(new RemoveMemberRule()),
           // Before new members, so that they join servers with the same settings and version.
-          // The rule lists the cases in which it yields to them. Otherwise it first removes the
-          // pods of voters that wait to join, without any gate, because they close the PDB.
+          // The rule lists the cases in which it yields to them.
           rule(ROLLING_RESTART),
           rule(new AddMemberRule()),
           // Not urgent: HealRule corrects an address that keeps a voter from syncing.
           rule(new AddressDriftRule()),
-          // After the changes of members, because it can wait indefinitely. See also step 6.
+          // After the changes of members, because it can wait indefinitely.
           rule(new VolumeExpansionRule()),
           // After the rules that repair data. Before any report, which lets PVCs be deleted.
           rule("DivergenceGate.waitForRepair", DivergenceGate::waitForRepair),
@@ -228,26 +204,49 @@ final class DecisionOrder {
               "RestoreConflictCheck.warnIfRestoreSkipped",
               RestoreConflictCheck::warnIfRestoreSkipped));
 
-  /** Evaluates steps 2 and 3 on a projected state, to list the steps that lie ahead. */
-  static final PlanPreview PREVIEW = new PlanPreview(RULES);
-
-  /** Step 4. Each guard gets the result of the previous one. */
-  static final List<Named<BiFunction<PlanInput, RuleResult, RuleResult>>> GUARDS =
+  /**
+   * Step 3: everything that can change the result of a rule. Each entry gets the result of the
+   * previous one.
+   */
+  static final List<Adjustment> ADJUSTMENTS =
       List.of(
+          // Needs no gate, because the waiting pods serve nobody.
+          Adjustment.ofEachRuleAndPreview(
+              "JoinQueueSteps.yieldToRollingRestart", JoinQueueSteps::yieldToRollingRestart),
+          Adjustment.ofEachRuleAndPreview(
+              "PasswordRotationRule.requireAcceptedPassword",
+              PasswordRotationRule::requireAcceptedPassword),
           // A StatefulSet is replaced only after a later rule has released its held template.
-          new Named<>(
-              "PendingTemplate.wouldLoseTemplate",
-              (input, result) ->
-                  PendingTemplate.wouldLoseTemplate(input, result)
-                      ? RuleResult.notApplicable()
-                      : result),
+          Adjustment.ofEachRule("PendingTemplate.skipIfLost", PendingTemplate::skipIfLost),
           // Exempt: restores, observers, terminated pods, and data that another voter can send.
-          new Named<>("TerminatingPvcGuard", TerminatingPvcGuard::check),
-          new Named<>("DecisionOrder.exemptTwoVoters", DecisionOrder::exemptTwoVoters));
+          Adjustment.ofEachRule("TerminatingPvcGuard", TerminatingPvcGuard::check),
+          Adjustment.ofEachRule("DecisionOrder.exemptTwoVoters", DecisionOrder::exemptTwoVoters),
+          // The only gate for an action that is exempt from the policy.
+          Adjustment.ofResult("PodAdmissionGate", PodAdmissionGate::holdIfRejected),
+          Adjustment.ofDecision("DisruptionPolicy", DisruptionPolicy::holdIfClosed),
+          // Before the later rules, whose restarts the waiting pods would block.
+          // Exempt: the wait for a change slot, and fewer than three voters.
+          Adjustment.ofDecision("JoinQueueSteps.removeWaitingPods", WhileWaiting::removeWaitingPods),
+          Adjustment.ofDecision("WhileWaiting.evaluateLaterRules", WhileWaiting::evaluateLaterRules),
+          // Only if all voters are synced, and no later rule has taken over from the held one.
+          Adjustment.ofDecision("UrgentExpansion", WhileWaiting::expandVolume),
+          // After every entry that can add an action.
+          Adjustment.ofDecision("RepairsOnly", RepairsOnly::selectRepair),
+          // After the policy, because an allowed disruption releases the template. PendingTemplate
+          // exempts reverts, bootstraps, restores, the start of an adoption and the first observers.
+          Adjustment.ofDecision("TemplateHold", TemplateHold::holdOrRelease),
+          // Last, so that the delayed join has already released its template.
+          Adjustment.ofResult(
+              "JoinQueueSteps.afterPreviousJoinIsRecorded",
+              JoinQueueSteps::afterPreviousJoinIsRecorded));
+
+  /** Evaluates the rules on a projected state, to list the steps that lie ahead. */
+  static final PlanPreview PREVIEW =
+      new PlanPreview(AdjustedRule.of(RULES, Adjustment.OfEachRule::isPreviewed));
 
   /**
-   * Step 5. A {@link RuleResult.Act} is exempt from all gates but {@link PodAdmissionGate}. That
-   * covers:
+   * Holds back a {@link RuleResult.Disrupt} at its first closed gate. A {@link RuleResult.Act} is
+   * exempt. That covers:
    *
    * <ul>
    *   <li>a stop, a bootstrap, a recovery, a restore, and the replacement of a StatefulSet;
@@ -276,7 +275,7 @@ final class DecisionOrder {
                   "ApprovalGate", exceptAfterRecovery(new ApprovalGate(PREVIEW)::findBlocker)),
               new Named<>(
                   "MaintenanceWindowGate", exceptAfterRecovery(MaintenanceWindowGate::findBlocker)),
-              // Step 3 for replacements and resizes. Exempt: no clients, or different data.
+              // The restart gate for replacements and resizes. Exempt: no clients, or different data.
               new Named<>("ReplacementGate", new ReplacementGate(RESTART_GATE)),
               // Applies only to actions that give up the pod of a serving member.
               new Named<>("PodAdmissionGate", PodAdmissionGate::findBlocker),
@@ -289,9 +288,8 @@ final class DecisionOrder {
     return rule(rule.getClass().getSimpleName(), rule);
   }
 
-  /** Every rule waits instead of sending a reconfiguration whose password all members reject. */
   private static PlanningRule rule(String name, PlanningRule rule) {
-    return new NamedRule(name, PasswordRotationRule.requireAcceptedPassword(rule));
+    return new NamedRule(name, rule);
   }
 
   /** Lets scaling away from two voters skip the disruption policy. */
@@ -309,9 +307,7 @@ final class DecisionOrder {
   private static boolean scalesAwayFromTwoVoters(PlanInput input, RuleResult.Disrupt disruption) {
     return input.quorum().hasTwoManagedVoters()
         && SCALING.contains(disruption.stage().reason())
-        && PendingStep.targetMember(disruption.action())
-            .filter(id -> id.role() == Role.VOTER)
-            .isPresent();
+        && disruption.action().members().stream().anyMatch(id -> id.role() == Role.VOTER);
   }
 
   /** The user has requested the recovery or restore, which must not end with a single voter. */

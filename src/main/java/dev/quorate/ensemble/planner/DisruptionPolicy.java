@@ -28,6 +28,13 @@ public record DisruptionPolicy(List<Named<Gate>> gates) {
     Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption);
   }
 
+  /** Holds the disruption of a decision back, if a gate of its policy is closed. */
+  static Decision holdIfClosed(Decision decision) {
+    return decision.result() instanceof RuleResult.Disrupt disruption
+        ? decision.origin().policy().findBlocker(decision.input(), disruption).map(decision::withPolicyHold).orElse(decision)
+        : decision;
+  }
+
   /** Returns empty if all gates allow the disruption. */
   Optional<RuleResult.Held> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     return gates.stream()

@@ -70,35 +70,9 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
     return input.quorum().areAllVotersSynced() && input.areManagedVotersSynced();
   }
 
-  /**
-   * Wraps a rule so that it waits instead of sending a reconfiguration that every member would
-   * reject.
-   */
-  static PlanningRule requireAcceptedPassword(PlanningRule rule) {
-    return new PlanningRule() {
-      @Override
-      public RuleResult evaluate(PlanInput input) {
-        var result = rule.evaluate(input);
-        return DecisionTrail.revise(
-            result,
-            "PasswordRotationRule.requireAcceptedPassword",
-            requireAcceptedPassword(input, result));
-      }
-
-      @Override
-      public RuleResult evaluateWhileHeld(PlanInput input) {
-        return rule.evaluateWhileHeld(input);
-      }
-    };
-  }
-
-  private static RuleResult requireAcceptedPassword(PlanInput input, RuleResult result) {
-    var action =
-        switch (result) {
-          case RuleResult.Act act -> act.action();
-          case RuleResult.Disrupt disruption -> disruption.action();
-          default -> null;
-        };
+  /** Waits instead of sending a reconfiguration that every member would reject. */
+  static RuleResult requireAcceptedPassword(PlanInput input, RuleResult result) {
+    var action = result.findAction().orElse(null);
     boolean needsPassword =
         action instanceof Action.Reconfigure
             || (action instanceof Action.RemovePods remove && remove.fence().isPresent());

@@ -41,10 +41,8 @@ import java.util.stream.Stream;
  *   <li>It determines the membership and whether the ensemble has formed (ever had a quorum);
  *       everything else follows from these two.
  *   <li>It adds the actions that disturb no member, such as applying Services and ConfigMaps.
- *   <li>It evaluates the checks and rules of {@link DecisionOrder}, which yield at most one
- *       disruptive action or the reason to wait.
- *   <li>It keeps a change out of the pod template until that result needs it ({@link
- *       TemplateHold}).
+ *   <li>It evaluates the preconditions, rules and adjustments of {@link DecisionOrder}, which yield
+ *       at most one disruptive action or the reason to wait.
  * </ol>
  *
  * <p>A plan has at most one disruptive action (invariant I1). An unknown fact blocks every step
@@ -65,7 +63,7 @@ public final class Planner {
         render,
         intervals,
         new RuleEvaluator(
-            DecisionOrder.RULES, DecisionOrder.GUARDS, DecisionOrder.DISRUPTION_POLICY));
+            DecisionOrder.RULES, DecisionOrder.DISRUPTION_POLICY));
   }
 
   Planner(
@@ -124,7 +122,7 @@ public final class Planner {
     return DecisionOrder.failedPrecondition(input)
         .map(failure -> planAfterFailure(input, failure, builder))
         .orElseGet(
-            () -> decide(input, TemplateHold.of(input, evaluation.evaluate(input)), builder));
+            () -> toPlan(evaluation.evaluate(input, Optional.empty()), builder));
   }
 
   private List<Blocker> findMissingWhilePaused(PlanBuilder builder) {
@@ -142,10 +140,10 @@ public final class Planner {
           .buildBlocked(Outcome.PRECONDITION_FAILED, precondition.value())
           .endedBy(precondition.name());
     }
-    var result =
-        DecisionTrail.startWith(precondition.name(), repairs.select(evaluation.evaluate(input)));
+    var decision = evaluation.evaluate(input, Optional.of(repairs));
+    var result = DecisionTrail.startWith(precondition.name(), decision.result());
     return repairs
-        .restrict(decide(input, TemplateHold.none(result), builder))
+        .restrict(toPlan(decision.with(result), builder))
         .withProblems(PlanBuilder.findProblems(input));
   }
 
@@ -200,19 +198,16 @@ public final class Planner {
                     && object.controllerUid().stream().allMatch(ensemble.owner().uid()::equals));
   }
 
-  private Plan decide(PlanInput input, TemplateHold hold, PlanBuilder builder) {
+  private Plan toPlan(Decision decision, PlanBuilder builder) {
+    var input = decision.input();
     var recent = input.recent();
-    var result =
-        DecisionTrail.revise(
-            hold.result(),
-            "JoinQueueSteps.afterPreviousJoinIsRecorded",
-            JoinQueueSteps.afterPreviousJoinIsRecorded(input, hold.result()));
+    var result = decision.result();
     var evictionPause = EvictionPause.findReason(input, result, recent);
     var effectiveInput =
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;
     var plan =
         builder
-            .buildFromResult(hold.applyTo(effectiveInput), result)
+            .buildFromResult(TemplateHold.keepLiveTemplates(effectiveInput, decision.heldTemplates()), result)
             .withPendingSteps(DecisionOrder.PREVIEW.pendingSteps(effectiveInput));
     return AutomaticExpansion.addTo(
         evictionPause.map(plan::withReadyNote).orElse(plan), input, recent);

@@ -29,7 +29,7 @@ final class PodAdmissionGate {
 
   /** Also holds an action that the rest of the disruption policy ignores, such as a restore. */
   static RuleResult holdIfRejected(PlanInput input, RuleResult result) {
-    if (!(result instanceof RuleResult.Act(var stage, var action))) {
+    if (!(result instanceof RuleResult.Act(var stage, Action.Disruptive action))) {
       return result;
     }
     var disruption = new RuleResult.Disrupt(stage, action);

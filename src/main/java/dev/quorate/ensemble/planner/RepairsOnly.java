@@ -28,8 +28,12 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
         && input.formationState().isFormed();
   }
 
-  /** Returns the result if it is a repair, and otherwise waits. */
-  RuleResult select(RuleResult result) {
+  /** Replaces everything but a repair with a wait, if only repairs are allowed. */
+  static Decision selectRepair(Decision decision) {
+    return decision.origin().repairsOnly().map(repairs -> decision.with(repairs.select(decision.result()))).orElse(decision);
+  }
+
+  private RuleResult select(RuleResult result) {
     return result instanceof RuleResult.Act act && isRepair(act)
         ? result
         : RuleResult.waitIfBlocked(blockers);

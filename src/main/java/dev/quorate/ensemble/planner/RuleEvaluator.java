@@ -1,119 +1,48 @@
 package dev.quorate.ensemble.planner;
 
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DecisionTrail;
-import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
-import dev.quorate.ensemble.plan.Stage;
-import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
-import dev.quorate.ensemble.planner.volume.UrgentExpansion;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.Optional;
 
 /**
- * Evaluates the planning rules in order, and stops at the first rule that acts, waits or reports.
- * If the {@link DisruptionPolicy} holds back a rule's disruption, the later rules may still heal
- * (bring back) a failed member or finish an operation, but they may not start a disruption either.
+ * Evaluates the rules in order until one acts, waits or reports, and passes its result through
+ * {@link DecisionOrder#ADJUSTMENTS}.
  */
-record RuleEvaluator(
-    List<PlanningRule> rules,
-    List<Named<BiFunction<PlanInput, RuleResult, RuleResult>>> guards,
-    DisruptionPolicy policy) {
+final class RuleEvaluator {
+  private final List<PlanningRule> rules;
+  private final DisruptionPolicy policy;
 
-  RuleEvaluator {
-    rules = List.copyOf(rules);
+  RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
+    this.rules = AdjustedRule.of(rules, _ -> true);
+    this.policy = policy;
   }
 
-  RuleResult evaluate(PlanInput input) {
+  /**
+   * @param repairsOnly present if a failed precondition allows only repairs
+   */
+  Decision evaluate(PlanInput input, Optional<RepairsOnly> repairsOnly) {
+    var decision = evaluateRules(input, repairsOnly);
+    for (var entry : DecisionOrder.ADJUSTMENTS) {
+      if (entry instanceof Adjustment.OfDecision(var name, var function)) {
+        var adjusted = function.apply(decision);
+        decision = adjusted.with(DecisionTrail.revise(decision.result(), name, adjusted.result()));
+      }
+    }
+    return decision;
+  }
+
+  private Decision evaluateRules(PlanInput input, Optional<RepairsOnly> repairsOnly) {
     for (int i = 0; i < rules.size(); i++) {
-      RuleResult result = evaluateRule(rules.get(i), input);
-      if (result instanceof RuleResult.Disrupt disruption) {
-        int heldIndex = i;
-        return policy
-            .findBlocker(input, disruption)
-            .map(policyHold ->
-                JoinQueueSteps.removeWaitingPods(input, policyHold)
-                    .map(removal ->
-                        DecisionTrail.revise(
-                            policyHold, "JoinQueueSteps.removeWaitingPods", removal))
-                    .orElseGet(() ->
-                        evaluateWhileHeld(
-                            input, policyHold, rules.subList(heldIndex, rules.size()))))
-            .map(held -> held instanceof RuleResult.Held ? withUrgentExpansion(input, held) : held)
-            .orElse(disruption);
-      }
+      var result = rules.get(i).evaluate(input);
       if (!(result instanceof RuleResult.NotApplicable)) {
-        return withUrgentExpansion(input, PodAdmissionGate.holdIfRejected(input, result));
+        var remaining = rules.subList(i, rules.size());
+        return Decision.of(new Decision.Origin(input, remaining, policy, repairsOnly), result);
       }
     }
-    return RuleResult.notApplicable();
-  }
-
-  private RuleResult evaluateRule(PlanningRule rule, PlanInput input) {
-    return guard(input, rule.evaluate(input));
-  }
-
-  private RuleResult guard(PlanInput input, RuleResult ruleResult) {
-    var result = ruleResult;
-    for (var guard : guards) {
-      result = DecisionTrail.revise(result, guard.name(), guard.value().apply(input, result));
-    }
-    return result;
-  }
-
-  /** A volume that is about to fill up is expanded even while a rule waits for something else. */
-  private RuleResult withUrgentExpansion(PlanInput input, RuleResult result) {
-    var expansion = UrgentExpansion.expandWhileWaiting(input, result);
-    if (expansion.isEmpty()) {
-      return result;
-    }
-    var policyHold = policy.findBlocker(input, expansion.get());
-    if (policyHold.isEmpty()) {
-      return DecisionTrail.revise(result, "UrgentExpansion", expansion.get());
-    }
-    return result instanceof RuleResult.Wait ? combine(policyHold.get(), result) : result;
-  }
-
-  /**
-   * @param remainingRules the rule that is held, and the rules after it
-   */
-  private RuleResult evaluateWhileHeld(
-      PlanInput input, RuleResult.Held held, List<PlanningRule> remainingRules) {
-    return remainingRules.stream()
-        .map(rule -> evaluateWithoutDisruption(rule, input))
-        .filter(result -> !(result instanceof RuleResult.NotApplicable))
-        .findFirst()
-        .map(result -> combine(held, result))
-        .orElse(held);
-  }
-
-  /**
-   * Holds every later disruption too, even one that the policy would allow, to keep the order of
-   * the rules.
-   */
-  private RuleResult evaluateWithoutDisruption(PlanningRule rule, PlanInput input) {
-    RuleResult result = evaluateRule(rule, input);
-    return result instanceof RuleResult.Disrupt
-        ? guard(input, rule.evaluateWhileHeld(input))
-        : result;
-  }
-
-  private static RuleResult combine(RuleResult.Held held, RuleResult result) {
-    return switch (result) {
-      case RuleResult.Act act -> DecisionTrail.follow(held, act);
-      case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
-        List<Blocker> all = new ArrayList<>(blockers);
-        held.blockers().stream().filter(blocker -> !blockers.contains(blocker)).forEach(all::add);
-        yield DecisionTrail.follow(held, new RuleResult.Wait(stage, all));
-      }
-      case RuleResult.NotApplicable _,
-          RuleResult.Report _,
-          RuleResult.Disrupt _,
-          RuleResult.Held _ ->
-          held;
-    };
+    return Decision.of(
+        new Decision.Origin(input, List.of(), policy, repairsOnly), RuleResult.notApplicable());
   }
 }

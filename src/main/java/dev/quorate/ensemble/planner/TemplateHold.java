@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import java.util.ArrayList;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
@@ -19,30 +20,47 @@ import java.util.stream.Stream;
  *
  * <p>Releasing a change takes a separate reconciliation. It applies the template, and the step that
  * needs the template follows when the StatefulSet controller has seen it.
- *
- * @param held the changes that stay out of their StatefulSets
- * @param result what the plan does instead of the rules' result
  */
-record TemplateHold(List<PendingTemplate> held, RuleResult result) {
-  /** Decides which changes are released, given what the rules want to do next. */
-  static TemplateHold of(PlanInput input, RuleResult next) {
-    var step = PodStep.of(input, next);
-    var held =
-        Stream.of(Role.values())
-            .flatMap(role -> PendingTemplate.of(input, role).stream())
-            .filter(change -> !isReleased(change, step))
-            .toList();
-    var result = step.flatMap(s -> s.waitForTemplate(held)).orElseGet(() -> explain(next, held));
-    return new TemplateHold(held, DecisionTrail.revise(next, "TemplateHold", result));
+final class TemplateHold {
+  /** Why a change may enter its StatefulSet. */
+  enum Release {
+    /** The next action is the first one of the change, or is pointless without it. */
+    NEEDED_BY_NEXT_STEP,
+    /** The ConfigMap of the live template is gone, so no pod can start from it. */
+    CONFIG_MAP_MISSING,
+    /** The API server rejects the live template, so there is no pod that a rule could replace. */
+    REJECTED_BY_API_SERVER,
+    /** The kubelet rejects the live template, and no pod from it is ready. */
+    REJECTED_BY_KUBELET,
+    /** No member runs, and nothing but a change slot could hold the change back. */
+    STOPPED,
+    /** Nothing could hold the change back, so a member that is down anyway is its first member. */
+    MEMBER_DOWN
   }
 
-  /** For a plan that applies no StatefulSet. */
-  static TemplateHold none(RuleResult result) {
-    return new TemplateHold(List.of(), result);
+  private TemplateHold() {}
+
+  /** Decides which changes are released, given what the rules want to do next. */
+  static Decision holdOrRelease(Decision decision) {
+    if (decision.origin().repairsOnly().isPresent()) {
+      return decision; // Such a plan applies no StatefulSet.
+    }
+    var step = PodStep.of(decision.input(), decision.result());
+    List<PendingTemplate> held = new ArrayList<>();
+    List<Release> releases = new ArrayList<>();
+    Stream.of(Role.values())
+        .flatMap(role -> PendingTemplate.of(decision.input(), role).stream())
+        .forEach(change -> findRelease(change, step).ifPresentOrElse(releases::add, () -> held.add(change)));
+    var result =
+        step.flatMap(s -> s.waitForTemplate(held)).orElseGet(() -> explain(decision.result(), held));
+    for (var release : releases) {
+      result = DecisionTrail.endWith(result, "TemplateHold." + release);
+    }
+    return decision.with(result).withHeldTemplates(held);
   }
 
   /** Returns the input with the StatefulSets to apply. The desired revisions stay as they are. */
-  PlanInput applyTo(PlanInput input) {
+  static PlanInput keepLiveTemplates(PlanInput input, List<PendingTemplate> held) {
     var desired = input.desired();
     for (var change : held) {
       var set = desired.statefulSet(change.role()).orElseThrow();
@@ -51,36 +69,39 @@ record TemplateHold(List<PendingTemplate> held, RuleResult result) {
     return input.with(input.topology(), desired);
   }
 
-  private static boolean isReleased(PendingTemplate change, Optional<PodStep> step) {
-    return change.input().recent().podRejection().isEmpty()
-        && (step.filter(s -> s.needs(change)).isPresent()
-            || cannotStartPods(change)
-            || (isStopped(change)
-                ? !change.mayBeHeldWithASlot()
-                : hasMemberDown(change) && !change.mayBeHeld()));
+  /** Returns empty if the change stays held. A rejected dry run prevents every release. */
+  private static Optional<Release> findRelease(PendingTemplate change, Optional<PodStep> step) {
+    if (change.input().recent().podRejection().isPresent()) {
+      return Optional.empty();
+    }
+    return Stream.of(Release.values()).filter(release -> applies(release, change, step)).findFirst();
+  }
+
+  private static boolean applies(Release release, PendingTemplate change, Optional<PodStep> step) {
+    return switch (release) {
+      case NEEDED_BY_NEXT_STEP -> step.filter(next -> next.needs(change)).isPresent();
+      case CONFIG_MAP_MISSING -> change.live().configFiles().isEmpty();
+      case REJECTED_BY_API_SERVER -> change.isRejectedByApiServer();
+      case REJECTED_BY_KUBELET -> isRejectedByKubelet(change);
+      case STOPPED -> isStopped(change) && !change.mayBeHeldWithASlot();
+      case MEMBER_DOWN -> !isStopped(change) && hasMemberDown(change) && !change.mayBeHeld();
+    };
   }
 
   private static boolean isStopped(PendingTemplate change) {
     return change.input().state().replicas(change.role()) == 0;
   }
 
-  /** If nothing holds the change back, a member that is down anyway is its first member. */
   private static boolean hasMemberDown(PendingTemplate change) {
     return change.expectedMembers().anyMatch(member -> member.serving().isEmpty());
   }
 
-  /** Such a member never has a pod that a rule could find broken. */
-  private static boolean cannotStartPods(PendingTemplate change) {
-    return change.live().configFiles().isEmpty()
-        || change.isRejectedByApiServer()
-        || (change.pods().anyMatch(TemplateHold::isRejectedByKubelet)
-            && change
-                .pods()
-                .noneMatch(pod -> pod.ready() && pod.revision().equals(change.live().revision())));
+  private static boolean isRejectedByKubelet(PendingTemplate change) {
+    return change.pods().anyMatch(TemplateHold::wasRejected)
+        && change.pods().noneMatch(pod -> pod.ready() && pod.revision().equals(change.live().revision()));
   }
 
-  /** A pod that waits for the deletion of its old PVC is not rejected for its template. */
-  private static boolean isRejectedByKubelet(PodFacts pod) {
+  private static boolean wasRejected(PodFacts pod) {
     return pod.isInTerminalPhase()
         && pod.startDelay()
             .problem()

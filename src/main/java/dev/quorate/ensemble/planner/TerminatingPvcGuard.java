@@ -16,8 +16,7 @@ import java.util.List;
 
 /**
  * Keeps every action from removing a pod whose terminating PVC has data that the ensemble needs,
- * because Kubernetes deletes that PVC together with the pod (invariant I15). The {@link
- * RuleEvaluator} applies it to the result of every rule. A rule only has to look at such PVCs if it
+ * because Kubernetes deletes that PVC together with the pod (invariant I15). It applies to the result of every rule. A rule only has to look at such PVCs if it
  * can choose a different member or step instead.
  */
 final class TerminatingPvcGuard {
@@ -25,12 +24,7 @@ final class TerminatingPvcGuard {
 
   /** Returns the result, or a wait if its action would lose data. */
   static RuleResult check(PlanInput input, RuleResult result) {
-    var blockers =
-        switch (result) {
-          case RuleResult.Act act -> findBlockers(input, act.action());
-          case RuleResult.Disrupt disruption -> findBlockers(input, disruption.action());
-          default -> List.<Blocker>of();
-        };
+    var blockers = result.findAction().map(action -> findBlockers(input, action)).orElse(List.of());
     return blockers.isEmpty() ? result : RuleResult.waitIfBlocked(blockers);
   }
 
@@ -47,9 +41,10 @@ final class TerminatingPvcGuard {
           Action.BeginHistory _,
           Action.GrowClaim _,
           Action.OrphanPods _,
-          Action.Reconfigure _,
-          Action.Harmless _ ->
+          Action.Reconfigure _ ->
           List.of();
+      // These delete only pods that never ran a server, and PVCs that no member needs.
+      case Action.NonDisruptive _ -> List.of();
     };
   }
 

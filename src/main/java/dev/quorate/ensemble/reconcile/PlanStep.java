@@ -16,8 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Step 3 of a reconciliation. The planner is a pure function of the observed state. A check that
- * needs its own API requests belongs here, and in the list of {@code DecisionOrder}.
+ * Step 3 of a reconciliation. The planner is a pure function of the observed state, so the checks
+ * that need API requests or shared state are here. The step plans again after requesting a change
+ * slot, and after a dry run of a pod. It discards the plan if a destructive request cannot be
+ * recorded, or if a recreated ensemble lacks its SASL logins.
  */
 record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionCheck) {
   private static final Logger LOG = LoggerFactory.getLogger(PlanStep.class);

@@ -33,6 +33,14 @@ class DecisionOrderTest {
   }
 
   @Test
+  void adjustmentsAreListedInTheOrderInWhichTheyRun() {
+    assertThat(DecisionOrder.ADJUSTMENTS).extracting(Adjustment::name).doesNotHaveDuplicates();
+    assertThat(DecisionOrder.ADJUSTMENTS)
+        .extracting(entry -> entry instanceof Adjustment.OfDecision)
+        .isSorted();
+  }
+
+  @Test
   void noRuleDecidesInTheSteadyState() {
     assertDecision(
         planner.plan(Ensembles.three(), ObservedStates.healthy(3)), Outcome.RULES_EVALUATED);

@@ -35,7 +35,7 @@ public final class PlannerFixture {
   }
 
   PlannerFixture(DisruptionPolicy disruptionPolicy) {
-    this(new RuleEvaluator(DecisionOrder.RULES, DecisionOrder.GUARDS, disruptionPolicy));
+    this(new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
   }
 
   PlannerFixture(RuleEvaluator evaluator) {

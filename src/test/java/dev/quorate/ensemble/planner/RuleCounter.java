@@ -32,7 +32,7 @@ public final class RuleCounter {
     return new Planner(
         render,
         intervals,
-        new RuleEvaluator(rules, DecisionOrder.GUARDS, DecisionOrder.DISRUPTION_POLICY));
+        new RuleEvaluator(rules, DecisionOrder.DISRUPTION_POLICY));
   }
 
   /** Returns the count of each rule by its name, in the order of evaluation. */

@@ -81,7 +81,7 @@ class TerminatingPvcTest {
     var planner =
         new PlannerFixture(
             new RuleEvaluator(
-                List.of(rule), DecisionOrder.GUARDS, DecisionOrder.DISRUPTION_POLICY));
+                List.of(rule), DecisionOrder.DISRUPTION_POLICY));
     return planner.plan(Ensembles.three(), states.pvcTerminating(1)).actions().stream()
         .anyMatch(Action::isDisruptive);
   }

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
+import java.util.Set;
 import dev.quorate.ensemble.desired.pod.JoinQueueTemplate;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  */
 public final class JoinQueueSteps {
   private static final int MIN_FAULT_TOLERANT_VOTERS = 3;
+  private static final Set<Reason> ROLLING_RESTART = Set.of(Reason.RESTARTING_MEMBERS, Reason.VERSION_MISMATCH);
 
   private JoinQueueSteps() {}
 
@@ -108,13 +110,9 @@ public final class JoinQueueSteps {
    * write of the membership ConfigMap would be rejected as a conflict.
    */
   public static RuleResult afterPreviousJoinIsRecorded(PlanInput input, RuleResult result) {
-    return switch (result) {
-      case RuleResult.Act(var stage, Action.AddPod add) when isEarly(input, add) ->
-          new RuleResult.Wait(stage, List.of());
-      case RuleResult.Disrupt(var stage, Action.AddPod add) when isEarly(input, add) ->
-          new RuleResult.Wait(stage, List.of());
-      default -> result;
-    };
+    return result.findAction().orElse(null) instanceof Action.AddPod add && isEarly(input, add)
+        ? new RuleResult.Wait(result.findStage().orElseThrow(), List.of())
+        : result;
   }
 
   private static boolean isEarly(PlanInput input, Action.AddPod add) {
@@ -168,9 +166,16 @@ public final class JoinQueueSteps {
         Action.DeletePod.of(id, input.pod(id).orElseThrow(), Reason.REMOVING_MEMBER, message));
   }
 
-  /** Removes the waiting pods of voters, with which the PDB would allow no restart. */
-  public static Optional<RuleResult> yieldToRollingRestart(PlanInput input) {
-    return scaleDown(input, Role.VOTER, "before the rolling restart");
+  /**
+   * Removes the waiting pods of voters before a rolling restart waits or restarts a member, because
+   * the PDB would allow no restart with them.
+   */
+  public static RuleResult yieldToRollingRestart(PlanInput input, RuleResult result) {
+    return result
+        .findStage()
+        .filter(stage -> ROLLING_RESTART.contains(stage.reason()))
+        .flatMap(_ -> scaleDown(input, Role.VOTER, "before the rolling restart"))
+        .orElse(result);
   }
 
   private static Optional<RuleResult> scaleDown(PlanInput input, Role role, String when) {

@@ -35,7 +35,7 @@ record PlanSimulator(List<PlanningRule> rules) {
       var simulatedInput = simulated.toPlanInput();
       var result =
           i == 0 && immediate.isPresent() ? immediate.get() : evaluateRules(simulatedInput);
-      var action = actionOf(result);
+      var action = result.findAction();
       var after =
           action
               .map(simulated::afterAction)
@@ -69,14 +69,5 @@ record PlanSimulator(List<PlanningRule> rules) {
         .filter(result -> !(result instanceof RuleResult.NotApplicable))
         .findFirst()
         .orElse(RuleResult.notApplicable());
-  }
-
-  private static Optional<Action> actionOf(RuleResult result) {
-    return switch (result) {
-      case RuleResult.Disrupt disruption -> Optional.of(disruption.action());
-      case RuleResult.Act act -> Optional.of(act.action());
-      case RuleResult.NotApplicable _, RuleResult.Wait _, RuleResult.Report _, RuleResult.Held _ ->
-          Optional.empty();
-    };
   }
 }

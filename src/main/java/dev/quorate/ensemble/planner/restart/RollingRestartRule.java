@@ -44,24 +44,13 @@ import java.util.Optional;
  *
  * <p>It waits if an updated member runs the wrong version, if the only voter would lose its data
  * and stays alone, if the rollout is paused, or if the {@link RestartGate} is closed. The restart
- * of a broken member is a repair, which skips the pause and the disruption policy. Before it waits
- * or restarts, it removes the pods of voters that wait to join.
+ * of a broken member is a repair, which skips the pause and the disruption policy. 
  */
 public record RollingRestartRule(RestartGate gate) implements PlanningRule {
   private static final Duration MAX_RECONNECT_TIME = Duration.ofMinutes(1);
 
   @Override
   public RuleResult evaluate(PlanInput input) {
-    var result = nextStep(input);
-    return result instanceof RuleResult.NotApplicable
-        ? result
-        : JoinQueueSteps.yieldToRollingRestart(input)
-            .map(
-                removal -> DecisionTrail.startWith("JoinQueueSteps.yieldToRollingRestart", removal))
-            .orElse(result);
-  }
-
-  private RuleResult nextStep(PlanInput input) {
     if (isMemberJoining(input)
         || toleratesNoFailure(input)
         || RecoveryRule.awaitsSecondVoter(input)) {
