@@ -34,6 +34,15 @@
       <property name="tokens" value="METHOD_DEF,CTOR_DEF"/>
       <property name="ignoreOverriddenMethods" value="true"/>
     </module>
+    <module name="MatchXpath">
+      <property name="query"
+                value="//SWITCH_RULE[./LITERAL_DEFAULT][../SWITCH_RULE/LITERAL_CASE//TYPE/DOT/IDENT[1][@text='Action']]"/>
+      <message key="matchxpath.match" value="List the cases of a switch over Action, so that the compiler asks about a new action."/>
+    </module>
+    <module name="SuppressionXpathSingleFilter">
+      <property name="checks" value="MatchXpath"/>
+      <property name="files" value="[\\/]src[\\/](test|local|tools)[\\/]"/>
+    </module>
     <module name="MissingJavadocType">
       <property name="scope" value="public"/>
       <property name="skipAnnotations" value=""/>

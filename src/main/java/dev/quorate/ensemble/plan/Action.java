@@ -31,13 +31,13 @@ import java.util.stream.Stream;
  * {@link Plan}; {@link ActionPrerequisites} determines which ones are skipped after a rejected
  * write.
  */
-public sealed interface Action permits Action.Disruptive, Action.Harmless {
+public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
 
   /**
    * Creates or updates a Kubernetes object. No request is sent if the object already has the
    * desired state.
    */
-  record Apply(HasMetadata desired) implements Harmless {
+  record Apply(HasMetadata desired) implements NonDisruptive {
 
     /**
      * Whether the rest of the plan continues if this write is rejected. Without a per-member
@@ -60,28 +60,28 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   }
 
   /** Creates the superuser Secret with a new random password. Never replaces an existing Secret. */
-  record CreateSuperuser() implements Harmless {}
+  record CreateSuperuser() implements NonDisruptive {}
 
   /** Issues a new member certificate and creates any other TLS Secret that is missing. */
-  record CreateCertificates() implements Harmless {}
+  record CreateCertificates() implements NonDisruptive {}
 
   /** Performs the next step of a CA rotation. */
-  record AdvanceCaRotation() implements Harmless {}
+  record AdvanceCaRotation() implements NonDisruptive {}
 
   /**
    * Writes the members' credentials Secret. The content is in the observed state, so that no plan
    * contains it.
    */
-  record CopyCredentials() implements Harmless {}
+  record CopyCredentials() implements NonDisruptive {}
 
   /** Writes the operator's annotations to a member's PVC. */
-  record AnnotatePvc(String pvc, String uid, Map<String, String> annotations) implements Harmless {}
+  record AnnotatePvc(String pvc, String uid, Map<String, String> annotations) implements NonDisruptive {}
 
   /** Changes the labels, annotations and VolumeAttributesClass that a PVC has from the spec. */
-  record UpdatePvc(String pvc, String uid, PvcSettings from, PvcSettings to) implements Harmless {}
+  record UpdatePvc(String pvc, String uid, PvcSettings from, PvcSettings to) implements NonDisruptive {}
 
   /** Saves the objects that an adoption is about to change, for a rollback. */
-  record SaveForRollback(String statefulSetUid) implements Harmless {}
+  record SaveForRollback(String statefulSetUid) implements NonDisruptive {}
 
   /**
    * Labels a pod or PVC of a previous operator as managed by this operator, or gives a pod its
@@ -91,7 +91,7 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    */
   record AdoptObject(
       String kind, String name, String uid, Map<String, String> labels, Set<String> obsoleteLabels)
-      implements Harmless {}
+      implements NonDisruptive {}
 
   /**
    * Tells members whether they may start with an empty database. This is not disruptive, because
@@ -100,7 +100,7 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    * @param pods pod UIDs by pod name
    * @param allowed true only if no volume of any member has data (invariant I7)
    */
-  record AnswerBootstrap(SortedMap<String, String> pods, boolean allowed) implements Harmless {
+  record AnswerBootstrap(SortedMap<String, String> pods, boolean allowed) implements NonDisruptive {
     public AnswerBootstrap {
       pods = Collections.unmodifiableSortedMap(new TreeMap<>(pods));
     }
@@ -112,13 +112,13 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    *
    * @param elapsed how long the pod has been waiting, for example {@code 12s}
    */
-  record RetryStart(String pod, String uid, String elapsed) implements Harmless {}
+  record RetryStart(String pod, String uid, String elapsed) implements NonDisruptive {}
 
   /** Automatically expands a PVC that is about to be full. No other action waits for this one. */
-  record AutoExpandPvc(GrowClaim expansion) implements Harmless {}
+  record AutoExpandPvc(GrowClaim expansion) implements NonDisruptive {}
 
   /** Deletes a managed object that is no longer used. */
-  record Prune(Kind kind, String name, String uid) implements Harmless {
+  record Prune(Kind kind, String name, String uid) implements NonDisruptive {
 
     /** The kinds of object that can be pruned. */
     public enum Kind {
@@ -166,6 +166,11 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
       String message)
       implements Disruptive {
 
+    @Override
+    public List<MemberId> members() {
+      return List.of(member);
+    }
+
     /** Targets exactly the observed pod, by UID and resourceVersion. */
     public static DeletePod of(MemberId member, PodFacts pod, Reason reason, String message) {
       return new DeletePod(member, pod.name(), pod.uid(), pod.resourceVersion(), reason, message);
@@ -190,6 +195,11 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
       boolean alreadyUnavailable,
       String message)
       implements Disruptive {
+
+    @Override
+    public List<MemberId> members() {
+      return List.of(member);
+    }
 
     /** Targets exactly the observed pod, by UID and resourceVersion. */
     public static EvictPod of(MemberId member, PodFacts pod, boolean outage, String message) {
@@ -224,6 +234,11 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
       String message)
       implements Disruptive {
 
+    @Override
+    public List<MemberId> members() {
+      return List.of(member);
+    }
+
     /** Whether the change removes a voter from the configuration. */
     boolean removesVoter() {
       return change.leaving().stream().anyMatch(from.voters()::contains);
@@ -246,7 +261,13 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    */
   record AddPod(
       MemberId member, Optional<ConfigMap> membership, StatefulSet statefulSet, String message)
-      implements Disruptive {}
+      implements Disruptive {
+
+    @Override
+    public List<MemberId> members() {
+      return List.of(member);
+    }
+}
 
   /**
    * Removes the pods of members that have left, after a real write has committed without them
@@ -277,7 +298,13 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    * @param statefulSet the StatefulSet with zero replicas
    */
   record StopMembers(StatefulSet statefulSet, Reason reason, String message)
-      implements Disruptive {}
+      implements Disruptive {
+
+    @Override
+    public List<MemberId> members() {
+      return List.of();
+    }
+}
 
   /**
    * Starts a new history from the data of a single member, while no other member runs.
@@ -292,7 +319,13 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
       ConfigMap membership,
       StatefulSet statefulSet,
       String message)
-      implements Disruptive {}
+      implements Disruptive {
+
+    @Override
+    public List<MemberId> members() {
+      return List.of(member);
+    }
+}
 
   /**
    * Raises the storage request of a PVC. The volume is expanded while its pod runs.
@@ -302,14 +335,31 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    */
   record GrowClaim(
       String pvc, String uid, String resourceVersion, String from, String to, String remedy)
-      implements Disruptive {}
+      implements Disruptive {
+
+    @Override
+    public List<MemberId> members() {
+      return List.of();
+    }
+
+    @Override
+    public String message() {
+      return "expanding PVC %s from %s to %s".formatted(pvc, from, to);
+    }
+}
 
   /**
    * Deletes a StatefulSet but keeps its pods and PVCs, because its volumeClaimTemplates are
    * immutable. The next reconciliation recreates the StatefulSet, which adopts the pods.
    */
   record OrphanPods(String statefulSet, String uid, String resourceVersion, String message)
-      implements Disruptive {}
+      implements Disruptive {
+
+    @Override
+    public List<MemberId> members() {
+      return List.of();
+    }
+}
 
   /**
    * Deletes the PVCs and the pod of a member that has left, after a real write has committed
@@ -329,6 +379,11 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
     public ReplaceVolumes {
       volumes = List.copyOf(volumes);
     }
+
+    @Override
+    public List<MemberId> members() {
+      return volumes.stream().map(VolumeFacts::member).distinct().toList();
+    }
   }
 
   /**
@@ -339,7 +394,7 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    * @param pvcs the PVCs of one member
    */
   record RecreateUnboundPvcs(List<VolumeFacts> pvcs, Optional<Prune> pod, String message)
-      implements Harmless {
+      implements NonDisruptive {
     public RecreateUnboundPvcs {
       pvcs = List.copyOf(pvcs);
     }
@@ -352,7 +407,7 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    *
    * @param contacts the servers to send the write to, as {@code host:port}
    */
-  record DeleteVolumes(List<Prune> pvcs, List<String> contacts) implements Harmless {
+  record DeleteVolumes(List<Prune> pvcs, List<String> contacts) implements NonDisruptive {
     public DeleteVolumes {
       pvcs = List.copyOf(pvcs);
     }
@@ -368,10 +423,24 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
    * (invariant I8). The simple names of these classes are values of a metric label, so they must
    * not change.
    */
-  sealed interface Disruptive extends Action {}
+  sealed interface Disruptive extends Action {
+    /** The members that the action is aimed at; empty if it is aimed at a StatefulSet or a PVC. */
+    List<MemberId> members();
 
-  /** An action that does not affect any running member. */
-  sealed interface Harmless extends Action {}
+    /** What the action does and why, for plans, events and the log. */
+    String message();
+
+    /** Returns the member that the action is aimed at, if there is exactly one. */
+    default Optional<MemberId> onlyMember() {
+      return members().size() == 1 ? Optional.of(members().getFirst()) : Optional.empty();
+    }
+  }
+
+  /**
+   * An action that takes no running server away. It can still delete something, such as the PVCs of
+   * a member that has left, or a pod that has never started.
+   */
+  sealed interface NonDisruptive extends Action {}
 
   default boolean isDisruptive() {
     return this instanceof Disruptive;

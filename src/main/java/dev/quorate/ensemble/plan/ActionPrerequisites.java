@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.plan;
 
+import java.util.Collection;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberMount;
@@ -57,7 +58,7 @@ public record ActionPrerequisites(
           true;
       case Action.Apply(var object) ->
           object instanceof PodDisruptionBudget || object instanceof NetworkPolicy;
-      default -> false;
+      case Action.AdoptObject _, Action.AdvanceCaRotation _, Action.AnswerBootstrap _, Action.CopyCredentials _, Action.CreateCertificates _, Action.CreateSuperuser _, Action.DeleteVolumes _, Action.Prune _, Action.RecreateUnboundPvcs _, Action.SaveForRollback _, Action.Disruptive _ -> false;
     };
   }
 
@@ -68,7 +69,7 @@ public record ActionPrerequisites(
     return switch (write) {
       case Action.CreateSuperuser _, Action.CreateCertificates _, Action.CopyCredentials _ -> true;
       case Action.Apply(var object) -> isNeededByVoters(object);
-      default -> false;
+      case Action.AdoptObject _, Action.AdvanceCaRotation _, Action.AnnotatePvc _, Action.AnswerBootstrap _, Action.AutoExpandPvc _, Action.DeleteVolumes _, Action.Prune _, Action.RecreateUnboundPvcs _, Action.RetryStart _, Action.SaveForRollback _, Action.UpdatePvc _, Action.Disruptive _ -> false;
     };
   }
 
@@ -86,12 +87,10 @@ public record ActionPrerequisites(
   }
 
   private boolean isPrerequisiteOf(Action write, Action next) {
-    return switch (write) {
-      case Action.Apply(PodDisruptionBudget _) ->
-          needsBlockingPdb && next instanceof Action.Reconfigure;
-      case Action.Apply(StatefulSet _) -> needsObserverSet(next);
-      default -> false;
-    };
+    if (write instanceof Action.Apply(PodDisruptionBudget _)) {
+      return needsBlockingPdb && next instanceof Action.Reconfigure;
+    }
+    return write instanceof Action.Apply(StatefulSet _) && needsObserverSet(next);
   }
 
   /** The live pod template of the observers may still refer to a ConfigMap that would be pruned. */
@@ -99,7 +98,8 @@ public record ActionPrerequisites(
     return switch (next) {
       case Action.Prune prune -> prune.kind() == Action.Prune.Kind.CONFIG_MAP;
       case Action.OrphanPods orphan -> orphan.statefulSet().equals(names.observersStatefulSet());
-      default -> affectedMembers(next).anyMatch(id -> id.role() == Role.OBSERVER);
+      case Action.Disruptive other -> other.members().stream().anyMatch(id -> id.role() == Role.OBSERVER);
+      case Action.NonDisruptive _ -> false;
     };
   }
 
@@ -109,18 +109,16 @@ public record ActionPrerequisites(
    * members are down. The record of the member that joins or leaves must be current.
    */
   private Optional<Action> findRejectedPvcRecord(List<Action> rejected, Action next) {
-    Stream<MemberId> needed = affectedMembers(next);
+    Collection<MemberId> needed = List.of();
     if (next instanceof Action.Reconfigure change) {
       var voters = change.from().voters();
       long outdated =
           voters.stream().filter(id -> findRejectedAnnotation(rejected, id).isPresent()).count();
-      if (outdated >= change.from().majority()) {
-        needed = voters.stream();
-      }
-    } else if (!(next instanceof Action.RemovePods)) {
-      return Optional.empty();
+      needed = outdated >= change.from().majority() ? voters : change.members();
+    } else if (next instanceof Action.RemovePods remove) {
+      needed = remove.members();
     }
-    return needed.flatMap(id -> findRejectedAnnotation(rejected, id).stream()).findFirst();
+    return needed.stream().flatMap(id -> findRejectedAnnotation(rejected, id).stream()).findFirst();
   }
 
   private Optional<Action> findRejectedAnnotation(List<Action> rejected, MemberId id) {
@@ -128,13 +126,5 @@ public record ActionPrerequisites(
     return rejected.stream()
         .filter(write -> write instanceof Action.AnnotatePvc a && a.pvc().equals(pvcName))
         .findFirst();
-  }
-
-  private static Stream<MemberId> affectedMembers(Action action) {
-    return switch (action) {
-      case Action.RemovePods remove -> remove.members().stream();
-      case Action.ReplaceVolumes replace -> replace.volumes().stream().map(VolumeFacts::member);
-      default -> PendingStep.targetMember(action).stream();
-    };
   }
 }

@@ -45,22 +45,23 @@ public final class AdmissionRemedies {
    * cause is unknown.
    */
   public static String messageSuffix(Action action, String response) {
-    return find(response).map(remedy -> "; " + remedy + describeConsequence(action)).orElse("");
+    String consequence = action instanceof Action.Apply apply ? describeConsequence(apply) : "";
+    return find(response).map(remedy -> "; " + remedy + consequence).orElse("");
   }
 
-  private static String describeConsequence(Action action) {
-    return switch (action) {
-      case Action.Apply apply when apply.blocksEvictions() ->
+  private static String describeConsequence(Action.Apply apply) {
+    return switch (apply.desired()) {
+      case PodDisruptionBudget _ when apply.blocksEvictions() ->
           ": the operator sets maxUnavailable: 0 while an eviction would endanger the quorum,"
               + " and until this write succeeds, the PDB does not block node drains";
-      case Action.Apply(PodDisruptionBudget pdb) ->
+      case PodDisruptionBudget pdb ->
           ("; until then the PDB is missing or keeps its previous value, and if that is"
                   + " maxUnavailable: 0, node drains and rolling restarts wait (%s releases them)")
               .formatted(
                   ShellLine.format(
                       "kubectl delete pdb %s -n %s",
                       pdb.getMetadata().getName(), pdb.getMetadata().getNamespace()));
-      case Action.Apply(NetworkPolicy _) ->
+      case NetworkPolicy _ ->
           "; until then the members run without the restrictions of spec.networkPolicy, or with the"
               + " previous ones";
       default -> "";

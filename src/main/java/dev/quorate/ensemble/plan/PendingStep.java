@@ -43,12 +43,14 @@ public record PendingStep(
       return text;
     }
 
-    public static Kind of(Action action, Reason stage) {
+    static Kind of(Action.Disruptive action, Reason stage) {
       return switch (action) {
         case Action.AddPod _ -> ADD;
         case Action.GrowClaim _ -> GROW_VOLUME;
         case Action.Reconfigure _ -> stage == Reason.REPLACING_MEMBER ? REPLACE : REMOVE;
-        default -> RESTART;
+        case Action.DeletePod _, Action.EvictPod _ -> RESTART;
+        case Action.BeginHistory _, Action.OrphanPods _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _ ->
+            throw new IllegalArgumentException("no step starts with this action: " + action.message());
       };
     }
   }
@@ -57,50 +59,15 @@ public record PendingStep(
   public static PendingStep of(
       PlanInput input, RuleResult.Disrupt disruption, QuorumImpact quorumImpact) {
     var action = disruption.action();
-    return new PendingStep(
-        Kind.of(action, disruption.stage().reason()),
-        subject(input, action),
-        subjectIdentity(input, action).map(Fingerprint::of),
-        describe(action),
-        quorumImpact);
-  }
-
-  private static String subject(PlanInput input, Action action) {
-    return switch (action) {
-      case Action.GrowClaim a -> a.pvc();
-      default -> targetMember(action).map(input::podName).orElse("");
-    };
-  }
-
-  /** Returns the member that an action affects, if it affects a single member. */
-  public static Optional<MemberId> targetMember(Action action) {
-    return switch (action) {
-      case Action.EvictPod a -> Optional.of(a.member());
-      case Action.DeletePod a -> Optional.of(a.member());
-      case Action.Reconfigure a -> Optional.of(a.member());
-      case Action.AddPod a -> Optional.of(a.member());
-      default -> Optional.empty();
-    };
-  }
-
-  private static Optional<String> subjectIdentity(PlanInput input, Action action) {
-    return switch (action) {
-      case Action.GrowClaim a -> Optional.of(a.uid() + " " + a.to());
-      case Action.AddPod _ -> Optional.empty();
-      default -> targetMember(action).flatMap(id -> input.pod(id)).map(PodFacts::uid);
-    };
-  }
-
-  private static String describe(Action action) {
-    return switch (action) {
-      case Action.EvictPod a -> a.message();
-      case Action.DeletePod a -> a.message();
-      case Action.Reconfigure a -> a.message();
-      case Action.AddPod a -> a.message();
-      case Action.GrowClaim a ->
-          "expanding PVC %s from %s to %s".formatted(a.pvc(), a.from(), a.to());
-      default -> "";
-    };
+    var kind = Kind.of(action, disruption.stage().reason());
+    if (action instanceof Action.GrowClaim grow) {
+      var fingerprint = Optional.of(Fingerprint.of(grow.uid() + " " + grow.to()));
+      return new PendingStep(kind, grow.pvc(), fingerprint, action.message(), quorumImpact);
+    }
+    var member = action.onlyMember().orElseThrow();
+    var fingerprint =
+        input.pod(member).filter(_ -> kind != Kind.ADD).map(PodFacts::uid).map(Fingerprint::of);
+    return new PendingStep(kind, input.podName(member), fingerprint, action.message(), quorumImpact);
   }
 
   /** Returns a copy that includes the quorum impact of the next action of the same operation. */

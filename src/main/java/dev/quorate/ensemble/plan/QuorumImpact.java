@@ -40,20 +40,20 @@ public record QuorumImpact(
 
   private static int toleratedFailuresDuring(QuorumView quorum, Action action) {
     boolean restarts =
-        switch (action) {
-          case Action.EvictPod a -> quorum.synced().contains(a.member());
-          case Action.DeletePod a -> quorum.synced().contains(a.member());
-          default -> false;
-        };
+        !(action instanceof Action.Reconfigure)
+            && findRemovedMember(action).filter(quorum.synced()::contains).isPresent();
     int majority = quorum.config().ifKnown().orElseThrow().majority();
     return quorum.synced().size() - (restarts ? 1 : 0) - majority;
   }
 
+  /** Returns the member that the action takes out of service, for a restart or for good. */
   private static Optional<MemberId> findRemovedMember(Action action) {
-    boolean joins = action instanceof Action.Reconfigure a && a.change().leaving().isEmpty();
-    return joins || action instanceof Action.AddPod
-        ? Optional.empty()
-        : PendingStep.targetMember(action);
+    return switch (action) {
+      case Action.EvictPod evict -> evict.onlyMember();
+      case Action.DeletePod delete -> delete.onlyMember();
+      case Action.Reconfigure change -> change.onlyMember().filter(_ -> !change.change().leaving().isEmpty());
+      case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _, Action.NonDisruptive _ -> Optional.empty();
+    };
   }
 
   public String describe() {

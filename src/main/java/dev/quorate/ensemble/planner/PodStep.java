@@ -24,30 +24,20 @@ import java.util.Optional;
  * @param isAllowedDisruption whether it has passed the {@link DisruptionPolicy}
  */
 record PodStep(
-    PlanInput input, Stage stage, Action action, Role role, boolean isAllowedDisruption) {
+    PlanInput input, Stage stage, Action.Disruptive action, Role role, boolean isAllowedDisruption) {
   static Optional<PodStep> of(PlanInput input, RuleResult result) {
-    return switch (result) {
-      case RuleResult.Act(var stage, var action) ->
-          findRole(input, action).map(role -> new PodStep(input, stage, action, role, false));
-      case RuleResult.Disrupt(var stage, var action) ->
-          findRole(input, action).map(role -> new PodStep(input, stage, action, role, true));
-      default -> Optional.empty();
-    };
+    if (!(result.findAction().orElse(null) instanceof Action.Disruptive action)) {
+      return Optional.empty();
+    }
+    var stage = result.findStage().orElseThrow();
+    return findRole(input, action)
+        .map(role -> new PodStep(input, stage, action, role, result instanceof RuleResult.Disrupt));
   }
 
-  private static Optional<Role> findRole(PlanInput input, Action action) {
-    return switch (action) {
-      case Action.StopMembers stop -> roleOfSet(input, stop.statefulSet());
-      case Action.RemovePods remove -> roleOfSet(input, remove.statefulSet());
-      case Action.BeginHistory begin -> roleOfSet(input, begin.statefulSet());
-      case Action.ReplaceVolumes replace ->
-          replace.volumes().stream().map(volume -> volume.member().role()).findFirst();
-      default -> PendingStep.targetMember(action).map(MemberId::role);
-    };
-  }
-
-  private static Optional<Role> roleOfSet(PlanInput input, StatefulSet set) {
-    return Optional.of(input.roleOf(set.getMetadata().getName()));
+  private static Optional<Role> findRole(PlanInput input, Action.Disruptive action) {
+    return action instanceof Action.StopMembers stop
+        ? Optional.of(input.roleOf(stop.statefulSet().getMetadata().getName()))
+        : action.members().stream().findFirst().map(MemberId::role);
   }
 
   /** Whether the step is the first one of the change, or is pointless without it. */
@@ -79,10 +69,10 @@ record PodStep(
           case Action.EvictPod _ ->
               isAllowedDisruption || stage.reason() == Reason.RESTARTING_MEMBERS;
           case Action.DeletePod delete -> isAllowedDisruption || delete.reason() == Reason.HEALING;
-          default -> false;
+          case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.Reconfigure _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _ -> false;
         };
     return isForTemplate
-        && PendingStep.targetMember(action)
+        && action.onlyMember()
             .map(input.state()::member)
             .filter(member -> !input.runsDesiredRevision(member))
             .flatMap(ObservedMember::pod)
@@ -95,7 +85,7 @@ record PodStep(
       case Action.AddPod _, Action.ReplaceVolumes _ -> true;
       case Action.Reconfigure change ->
           stage.reason() == Reason.REPLACING_MEMBER && !change.change().leaving().isEmpty();
-      default -> false;
+      case Action.BeginHistory _, Action.DeletePod _, Action.EvictPod _, Action.GrowClaim _, Action.OrphanPods _, Action.RemovePods _, Action.StopMembers _ -> false;
     };
   }
 
@@ -129,7 +119,7 @@ record PodStep(
   }
 
   private boolean isTemplateInEffect() {
-    var desired = PendingStep.targetMember(action).flatMap(input.desired().revisions()::forMember);
+    var desired = action.onlyMember().flatMap(input.desired().revisions()::forMember);
     return input.state().statefulSet(role).stream()
         .allMatch(set ->
             set.version().observed()

@@ -50,7 +50,7 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
       case Action.Reconfigure change -> rejoins && change.from().voters().size() > 1;
       case Action.AnnotatePvc _, Action.ReplaceVolumes _ -> rejoins;
       case Action.GrowClaim _ -> true;
-      default -> false;
+      case Action.AddPod _, Action.BeginHistory _, Action.EvictPod _, Action.OrphanPods _, Action.RemovePods _, Action.StopMembers _, Action.NonDisruptive _ -> false;
     };
   }
 
@@ -59,7 +59,7 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
     return new Plan(
         Plan.Outcome.REPAIRS_ONLY,
         plan.stage(),
-        plan.actions().stream().filter(a -> a.isDisruptive() || isMaintenance(a)).toList(),
+        plan.actions().stream().filter(this::isKept).toList(),
         blockers,
         plan.health(),
         Optional.empty(),
@@ -69,12 +69,14 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
         plan.rejectionPolicy());
   }
 
-  private boolean isMaintenance(Action action) {
+  private boolean isKept(Action action) {
     return switch (action) {
+      // Only the selected repair is disruptive.
+      case Action.Disruptive _ -> true;
       case Action.Apply(var object) ->
           object instanceof PodDisruptionBudget || object.equals(input.desired().membership());
       case Action.AnnotatePvc _, Action.CreateCertificates _, Action.AutoExpandPvc _ -> true;
-      default -> false;
+      case Action.AdoptObject _, Action.AdvanceCaRotation _, Action.AnswerBootstrap _, Action.CopyCredentials _, Action.CreateSuperuser _, Action.DeleteVolumes _, Action.Prune _, Action.RecreateUnboundPvcs _, Action.RetryStart _, Action.SaveForRollback _, Action.UpdatePvc _ -> false;
     };
   }
 }

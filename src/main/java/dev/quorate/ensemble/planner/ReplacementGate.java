@@ -25,7 +25,7 @@ record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate
   @Override
   public Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     var reason = disruption.stage().reason();
-    return PendingStep.targetMember(disruption.action())
+    return disruption.action().onlyMember()
         .filter(_ -> reason == Reason.REPLACING_MEMBER || reason == Reason.GROWING_VOLUMES)
         .filter(_ -> DivergenceGate.findBlocker(input).isEmpty())
         .filter(id -> !MemberAvailability.servesNoClients(input, input.state().member(id)))

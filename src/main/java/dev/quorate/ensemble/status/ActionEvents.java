@@ -26,22 +26,21 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
             && before.generation().equals(after.generation())
             && conditionMessages(before).equals(conditionMessages(after));
     for (Action action : done) {
-      switch (action) {
-        case Action.CreateSuperuser _ -> reportRecreatedSuperuser();
-        // Edits are reported in any state, because they may have ended the steady state.
-        case Action.Apply(StatefulSet set)
-            when !StatefulSetEditMessages.of(set, observed).isEmpty() ->
-            StatefulSetEditMessages.of(set, observed)
-                .forEach(edit -> events.add(Reason.OBJECT_REPAIRED, edit));
-        case Action.AnnotatePvc annotate when addsMissingLayout(annotate, observed) -> {}
-        default -> report(action, steadyState);
+      // Edits are reported in any state, because they may have ended the steady state.
+      var edits =
+          action instanceof Action.Apply(StatefulSet set)
+              ? StatefulSetEditMessages.of(set, observed)
+              : List.<String>of();
+      edits.forEach(edit -> events.add(Reason.OBJECT_REPAIRED, edit));
+      if (edits.isEmpty() && !addsMissingLayout(action, observed)) {
+        report(action, steadyState);
       }
     }
   }
 
   /** Earlier releases recorded no layout, so its absence is no sign of a manual change. */
-  private static boolean addsMissingLayout(Action.AnnotatePvc annotate, ObservedState observed) {
-    return observed
+  private static boolean addsMissingLayout(Action action, ObservedState observed) {
+    return action instanceof Action.AnnotatePvc annotate && observed
         .dataPvcs()
         .filter(pvc -> pvc.name().equals(annotate.pvc()))
         .anyMatch(pvc -> pvc.hasFormed() && pvc.records().layout().isEmpty());
@@ -117,6 +116,7 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
       case Action.OrphanPods orphan -> events.add(Reason.REPLACING_STATEFULSET, orphan.message());
       case Action.Apply(var object) when steadyState ->
           reportRepaired("%s %s".formatted(object.getKind(), object.getMetadata().getName()));
+      case Action.CreateSuperuser _ -> reportRecreatedSuperuser();
       case Action.AdvanceCaRotation _ ->
           events.add(
               Reason.CHANGING_AUTHORITIES,
@@ -125,7 +125,6 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
           when steadyState && annotate.annotations().containsKey(Labels.FORMED) ->
           reportRepaired("The operator's annotation on PVC " + annotate.pvc());
       case Action.Apply _,
-          Action.CreateSuperuser _,
           Action.CreateCertificates _,
           Action.CopyCredentials _,
           Action.AnnotatePvc _,

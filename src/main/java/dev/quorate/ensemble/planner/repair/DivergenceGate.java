@@ -78,7 +78,7 @@ public final class DivergenceGate {
    */
   public static Optional<DisruptionBlocker> findDisruptionBlocker(
       PlanInput input, RuleResult.Disrupt disruption) {
-    var target = PendingStep.targetMember(disruption.action());
+    var target = disruption.action().onlyMember();
     if (target.isEmpty()) {
       return Optional.empty();
     }
