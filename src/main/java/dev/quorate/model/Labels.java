@@ -114,12 +114,6 @@ public final class Labels {
    */
   public static final String REVISION = GROUP + "/revision";
 
-  /** Appended to the revision of a pod whose host aliases no longer reach the other members. */
-  public static final String STALE_ADDRESSES_SUFFIX = "-former-addresses";
-
-  /** Appended to the revision of a pod that was created from a manually edited StatefulSet. */
-  public static final String EDITED_SUFFIX = "-edited";
-
   /**
    * Pod annotation: {@code "true"} if the member may start with an empty database, {@code "false"}
    * if the volume of any member belongs to an ensemble that has formed.

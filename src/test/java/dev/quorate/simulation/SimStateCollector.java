@@ -24,6 +24,7 @@ import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Revision;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
@@ -297,7 +298,7 @@ record SimStateCollector(
             clock.readySince(ordinal),
             readinessIssue(pod)),
         new PodFacts.Settings(
-            Optional.of(revision),
+            Optional.of(Revision.parse(revision)),
             Optional.of(resourceNames.revisionConfigMap(revision)),
             Optional.empty(),
             SimTemplate.tls(pod.template()),

@@ -21,6 +21,7 @@ import dev.quorate.model.DataLayout;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Revision;
 import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.ZooKeeperVersion;
@@ -273,7 +274,8 @@ public final class ObservedMemberBuilder {
                     unreadySince,
                     readySince,
                     podReadinessIssue),
-                new PodFacts.Settings(revision, configMap, podVersion, tls, auth),
+                new PodFacts.Settings(
+                    revision.map(Revision::parse), configMap, podVersion, tls, auth),
                 ip,
                 new Placement(Optional.ofNullable(node), zone),
                 new PodFacts.Limits(cpuLimit, memory, requestLimit),

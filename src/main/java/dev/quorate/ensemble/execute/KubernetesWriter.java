@@ -12,6 +12,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Revision;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.ClientCertificate;
 import dev.quorate.zookeeper.Login;
@@ -129,7 +130,11 @@ final class KubernetesWriter implements ClusterWriter {
         .filter(
             pod -> pod.readiness().readySince().isEmpty() && !pod.createdAt().isBefore(editedAt))
         .forEach(pod ->
-            annotatePod(pod.name(), pod.uid(), Labels.REVISION, revision + Labels.EDITED_SUFFIX));
+            annotatePod(
+                pod.name(),
+                pod.uid(),
+                Labels.REVISION,
+                Revision.parse(revision).asEdited().toString()));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.model.JoinQueue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Revision;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -50,7 +51,7 @@ final class InjectedInitContainer {
         || name.equals(ResourceKeys.RESTORE_CONTAINER)
         || name.equals(JoinQueue.CONTAINER)
         || List.of(annotations.getOrDefault(Labels.INIT_CONTAINERS, "").split(",")).contains(name)
-        || annotations.getOrDefault(Labels.REVISION, "").endsWith(Labels.EDITED_SUFFIX)
+        || Revision.parse(annotations.getOrDefault(Labels.REVISION, "")).isEdited()
         || statefulSet.stream()
             .flatMap(set -> set.getSpec().getTemplate().getSpec().getInitContainers().stream())
             .anyMatch(container -> container.getName().equals(name));

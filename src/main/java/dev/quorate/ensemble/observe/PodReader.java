@@ -13,6 +13,7 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestartMarkers;
+import dev.quorate.model.Revision;
 import dev.quorate.model.Role;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsStage;
@@ -85,10 +86,7 @@ final class PodReader {
             PodReadinessIssueFinder.find(pod)),
         new PodFacts.Settings(
             annotation(pod, Labels.REVISION)
-                .map(revision ->
-                    hostAliases.areStaleOn(pod)
-                        ? revision + Labels.STALE_ADDRESSES_SUFFIX
-                        : revision),
+                .map(text -> Revision.parse(text).withStaleAddresses(hostAliases.areStaleOn(pod))),
             ObservedPodTemplate.configMapName(new PodTemplateSpec(meta, pod.getSpec())),
             annotation(pod, Labels.VERSION).flatMap(ZooKeeperVersion::parse),
             annotation(pod, Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN),

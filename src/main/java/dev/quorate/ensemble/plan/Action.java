@@ -75,10 +75,12 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
   record CopyCredentials() implements NonDisruptive {}
 
   /** Writes the operator's annotations to a member's PVC. */
-  record AnnotatePvc(String pvc, String uid, Map<String, String> annotations) implements NonDisruptive {}
+  record AnnotatePvc(String pvc, String uid, Map<String, String> annotations)
+      implements NonDisruptive {}
 
   /** Changes the labels, annotations and VolumeAttributesClass that a PVC has from the spec. */
-  record UpdatePvc(String pvc, String uid, PvcSettings from, PvcSettings to) implements NonDisruptive {}
+  record UpdatePvc(String pvc, String uid, PvcSettings from, PvcSettings to)
+      implements NonDisruptive {}
 
   /** Saves the objects that an adoption is about to change, for a rollback. */
   record SaveForRollback(String statefulSetUid) implements NonDisruptive {}
@@ -267,7 +269,7 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
     public List<MemberId> members() {
       return List.of(member);
     }
-}
+  }
 
   /**
    * Removes the pods of members that have left, after a real write has committed without them
@@ -297,14 +299,13 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
    *
    * @param statefulSet the StatefulSet with zero replicas
    */
-  record StopMembers(StatefulSet statefulSet, Reason reason, String message)
-      implements Disruptive {
+  record StopMembers(StatefulSet statefulSet, Reason reason, String message) implements Disruptive {
 
     @Override
     public List<MemberId> members() {
       return List.of();
     }
-}
+  }
 
   /**
    * Starts a new history from the data of a single member, while no other member runs.
@@ -325,7 +326,7 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
     public List<MemberId> members() {
       return List.of(member);
     }
-}
+  }
 
   /**
    * Raises the storage request of a PVC. The volume is expanded while its pod runs.
@@ -346,7 +347,7 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
     public String message() {
       return "expanding PVC %s from %s to %s".formatted(pvc, from, to);
     }
-}
+  }
 
   /**
    * Deletes a StatefulSet but keeps its pods and PVCs, because its volumeClaimTemplates are
@@ -359,7 +360,7 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
     public List<MemberId> members() {
       return List.of();
     }
-}
+  }
 
   /**
    * Deletes the PVCs and the pod of a member that has left, after a real write has committed

@@ -1,7 +1,5 @@
 package dev.quorate.ensemble.plan;
 
-import java.util.Collection;
-import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceNames;
@@ -14,10 +12,10 @@ import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Determines which actions of a {@link Plan} depend on which earlier writes. When the API server
@@ -58,7 +56,18 @@ public record ActionPrerequisites(
           true;
       case Action.Apply(var object) ->
           object instanceof PodDisruptionBudget || object instanceof NetworkPolicy;
-      case Action.AdoptObject _, Action.AdvanceCaRotation _, Action.AnswerBootstrap _, Action.CopyCredentials _, Action.CreateCertificates _, Action.CreateSuperuser _, Action.DeleteVolumes _, Action.Prune _, Action.RecreateUnboundPvcs _, Action.SaveForRollback _, Action.Disruptive _ -> false;
+      case Action.AdoptObject _,
+          Action.AdvanceCaRotation _,
+          Action.AnswerBootstrap _,
+          Action.CopyCredentials _,
+          Action.CreateCertificates _,
+          Action.CreateSuperuser _,
+          Action.DeleteVolumes _,
+          Action.Prune _,
+          Action.RecreateUnboundPvcs _,
+          Action.SaveForRollback _,
+          Action.Disruptive _ ->
+          false;
     };
   }
 
@@ -69,7 +78,19 @@ public record ActionPrerequisites(
     return switch (write) {
       case Action.CreateSuperuser _, Action.CreateCertificates _, Action.CopyCredentials _ -> true;
       case Action.Apply(var object) -> isNeededByVoters(object);
-      case Action.AdoptObject _, Action.AdvanceCaRotation _, Action.AnnotatePvc _, Action.AnswerBootstrap _, Action.AutoExpandPvc _, Action.DeleteVolumes _, Action.Prune _, Action.RecreateUnboundPvcs _, Action.RetryStart _, Action.SaveForRollback _, Action.UpdatePvc _, Action.Disruptive _ -> false;
+      case Action.AdoptObject _,
+          Action.AdvanceCaRotation _,
+          Action.AnnotatePvc _,
+          Action.AnswerBootstrap _,
+          Action.AutoExpandPvc _,
+          Action.DeleteVolumes _,
+          Action.Prune _,
+          Action.RecreateUnboundPvcs _,
+          Action.RetryStart _,
+          Action.SaveForRollback _,
+          Action.UpdatePvc _,
+          Action.Disruptive _ ->
+          false;
     };
   }
 
@@ -98,7 +119,8 @@ public record ActionPrerequisites(
     return switch (next) {
       case Action.Prune prune -> prune.kind() == Action.Prune.Kind.CONFIG_MAP;
       case Action.OrphanPods orphan -> orphan.statefulSet().equals(names.observersStatefulSet());
-      case Action.Disruptive other -> other.members().stream().anyMatch(id -> id.role() == Role.OBSERVER);
+      case Action.Disruptive other ->
+          other.members().stream().anyMatch(id -> id.role() == Role.OBSERVER);
       case Action.NonDisruptive _ -> false;
     };
   }

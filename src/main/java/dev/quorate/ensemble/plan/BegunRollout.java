@@ -34,6 +34,6 @@ public final class BegunRollout {
             state.members().values().stream()
                 .filter(member -> member.id().role() == role)
                 .flatMap(member -> member.pod().stream())
-                .anyMatch(pod -> !pod.revision().orElse("").startsWith(revision)));
+                .anyMatch(pod -> pod.revision().filter(own -> own.isFrom(revision)).isEmpty()));
   }
 }

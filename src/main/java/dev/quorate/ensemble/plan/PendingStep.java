@@ -2,7 +2,6 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,14 +42,19 @@ public record PendingStep(
       return text;
     }
 
-    static Kind of(Action.Disruptive action, Reason stage) {
+    public static Kind of(Action.Disruptive action, Reason stage) {
       return switch (action) {
         case Action.AddPod _ -> ADD;
         case Action.GrowClaim _ -> GROW_VOLUME;
         case Action.Reconfigure _ -> stage == Reason.REPLACING_MEMBER ? REPLACE : REMOVE;
         case Action.DeletePod _, Action.EvictPod _ -> RESTART;
-        case Action.BeginHistory _, Action.OrphanPods _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _ ->
-            throw new IllegalArgumentException("no step starts with this action: " + action.message());
+        case Action.BeginHistory _,
+            Action.OrphanPods _,
+            Action.RemovePods _,
+            Action.ReplaceVolumes _,
+            Action.StopMembers _ ->
+            throw new IllegalArgumentException(
+                "no step starts with this action: " + action.message());
       };
     }
   }
@@ -67,7 +71,8 @@ public record PendingStep(
     var member = action.onlyMember().orElseThrow();
     var fingerprint =
         input.pod(member).filter(_ -> kind != Kind.ADD).map(PodFacts::uid).map(Fingerprint::of);
-    return new PendingStep(kind, input.podName(member), fingerprint, action.message(), quorumImpact);
+    return new PendingStep(
+        kind, input.podName(member), fingerprint, action.message(), quorumImpact);
   }
 
   /** Returns a copy that includes the quorum impact of the next action of the same operation. */

@@ -55,7 +55,9 @@ public record PendingTemplate(
         .isPresent();
   }
 
-  /** Skips a result that would delete a StatefulSet, and with it the only copy of a held template. */
+  /**
+   * Skips a result that would delete a StatefulSet, and with it the only copy of a held template.
+   */
   public static RuleResult skipIfLost(PlanInput input, RuleResult result) {
     return result instanceof RuleResult.Act(_, Action.OrphanPods orphan)
             && of(input, input.roleOf(orphan.statefulSet())).isPresent()
@@ -73,7 +75,7 @@ public record PendingTemplate(
     return live.revision().filter(current -> !current.equals(revision)).isPresent()
         && pods()
             .flatMap(pod -> pod.revision().stream())
-            .noneMatch(running -> running.startsWith(revision));
+            .noneMatch(running -> running.isFrom(revision));
   }
 
   /**

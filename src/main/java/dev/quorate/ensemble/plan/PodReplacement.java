@@ -41,7 +41,14 @@ public final class PodReplacement {
       case Action.Reconfigure leave ->
           stage == Reason.REPLACING_MEMBER && leave.change().leaving().contains(id);
       case Action.StopMembers stop -> stop.reason() == Reason.RECOVERING && id.role() == Role.VOTER;
-      case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.RemovePods _, Action.ReplaceVolumes _, Action.NonDisruptive _ -> false;
+      case Action.AddPod _,
+          Action.BeginHistory _,
+          Action.GrowClaim _,
+          Action.OrphanPods _,
+          Action.RemovePods _,
+          Action.ReplaceVolumes _,
+          Action.NonDisruptive _ ->
+          false;
     };
   }
 }

@@ -51,8 +51,17 @@ public record QuorumImpact(
     return switch (action) {
       case Action.EvictPod evict -> evict.onlyMember();
       case Action.DeletePod delete -> delete.onlyMember();
-      case Action.Reconfigure change -> change.onlyMember().filter(_ -> !change.change().leaving().isEmpty());
-      case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _, Action.NonDisruptive _ -> Optional.empty();
+      case Action.Reconfigure change ->
+          change.onlyMember().filter(_ -> !change.change().leaving().isEmpty());
+      case Action.AddPod _,
+          Action.BeginHistory _,
+          Action.GrowClaim _,
+          Action.OrphanPods _,
+          Action.RemovePods _,
+          Action.ReplaceVolumes _,
+          Action.StopMembers _,
+          Action.NonDisruptive _ ->
+          Optional.empty();
     };
   }
 

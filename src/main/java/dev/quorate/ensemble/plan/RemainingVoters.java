@@ -30,7 +30,15 @@ public final class RemainingVoters {
                   .filter(quorum.joinable()::contains)
                   .toList(),
               quorum);
-      case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _, Action.NonDisruptive _ -> new TreeSet<>();
+      case Action.AddPod _,
+          Action.BeginHistory _,
+          Action.GrowClaim _,
+          Action.OrphanPods _,
+          Action.RemovePods _,
+          Action.ReplaceVolumes _,
+          Action.StopMembers _,
+          Action.NonDisruptive _ ->
+          new TreeSet<>();
     };
   }
 

@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.plan;
 
-import java.util.Optional;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

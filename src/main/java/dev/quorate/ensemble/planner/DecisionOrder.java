@@ -1,12 +1,10 @@
 package dev.quorate.ensemble.planner;
 
-import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.NamedRule;
-import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -19,6 +17,7 @@ import dev.quorate.ensemble.planner.auth.AuthRule;
 import dev.quorate.ensemble.planner.auth.SaslClientCheck;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.AddressDriftRule;
+import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RemoveMemberRule;
@@ -64,7 +63,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -119,10 +117,11 @@ final class DecisionOrder {
           (input, _) -> MemberAvailability.unsyncedVoter(input));
 
   /**
-   * The checks before a restart, declared before the rules because they use it. The rules themselves check {@code spec.rollout.paused}, which holds only planned restarts. All checks must pass, so the order
-   * decides which one is reported: members come first, because their absence also unsettles
-   * clients. Healing, quarantine, data repair, adoption, migration and the password change of a
-   * joining member delete pods without this gate.
+   * The checks before a restart, declared before the rules because they use it. The rules
+   * themselves check {@code spec.rollout.paused}, which holds only planned restarts. All checks
+   * must pass, so the order decides which one is reported: members come first, because their
+   * absence also unsettles clients. Healing, quarantine, data repair, adoption, migration and the
+   * password change of a joining member delete pods without this gate.
    */
   private static final RestartGate RESTART_GATE =
       new RestartGate(
@@ -226,14 +225,17 @@ final class DecisionOrder {
           Adjustment.ofDecision("DisruptionPolicy", DisruptionPolicy::holdIfClosed),
           // Before the later rules, whose restarts the waiting pods would block.
           // Exempt: the wait for a change slot, and fewer than three voters.
-          Adjustment.ofDecision("JoinQueueSteps.removeWaitingPods", WhileWaiting::removeWaitingPods),
-          Adjustment.ofDecision("WhileWaiting.evaluateLaterRules", WhileWaiting::evaluateLaterRules),
+          Adjustment.ofDecision(
+              "JoinQueueSteps.removeWaitingPods", WhileWaiting::removeWaitingPods),
+          Adjustment.ofDecision(
+              "WhileWaiting.evaluateLaterRules", WhileWaiting::evaluateLaterRules),
           // Only if all voters are synced, and no later rule has taken over from the held one.
           Adjustment.ofDecision("UrgentExpansion", WhileWaiting::expandVolume),
           // After every entry that can add an action.
           Adjustment.ofDecision("RepairsOnly", RepairsOnly::selectRepair),
           // After the policy, because an allowed disruption releases the template. PendingTemplate
-          // exempts reverts, bootstraps, restores, the start of an adoption and the first observers.
+          // exempts reverts, bootstraps, restores, the start of an adoption and the first
+          // observers.
           Adjustment.ofDecision("TemplateHold", TemplateHold::holdOrRelease),
           // Last, so that the delayed join has already released its template.
           Adjustment.ofResult(
@@ -275,7 +277,8 @@ final class DecisionOrder {
                   "ApprovalGate", exceptAfterRecovery(new ApprovalGate(PREVIEW)::findBlocker)),
               new Named<>(
                   "MaintenanceWindowGate", exceptAfterRecovery(MaintenanceWindowGate::findBlocker)),
-              // The restart gate for replacements and resizes. Exempt: no clients, or different data.
+              // The restart gate for replacements and resizes. Exempt: no clients, or different
+              // data.
               new Named<>("ReplacementGate", new ReplacementGate(RESTART_GATE)),
               // Applies only to actions that give up the pod of a serving member.
               new Named<>("PodAdmissionGate", PodAdmissionGate::findBlocker),

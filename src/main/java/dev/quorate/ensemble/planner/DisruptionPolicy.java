@@ -31,7 +31,12 @@ public record DisruptionPolicy(List<Named<Gate>> gates) {
   /** Holds the disruption of a decision back, if a gate of its policy is closed. */
   static Decision holdIfClosed(Decision decision) {
     return decision.result() instanceof RuleResult.Disrupt disruption
-        ? decision.origin().policy().findBlocker(decision.input(), disruption).map(decision::withPolicyHold).orElse(decision)
+        ? decision
+            .origin()
+            .policy()
+            .findBlocker(decision.input(), disruption)
+            .map(decision::withPolicyHold)
+            .orElse(decision)
         : decision;
   }
 

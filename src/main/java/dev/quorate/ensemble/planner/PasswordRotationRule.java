@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;

@@ -11,7 +11,6 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
-import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.membership.UnscheduledSurvivor;
 import dev.quorate.ensemble.planner.quorum.PodLabelRepair;
@@ -60,10 +59,7 @@ public final class Planner {
   public Planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
     this(
-        render,
-        intervals,
-        new RuleEvaluator(
-            DecisionOrder.RULES, DecisionOrder.DISRUPTION_POLICY));
+        render, intervals, new RuleEvaluator(DecisionOrder.RULES, DecisionOrder.DISRUPTION_POLICY));
   }
 
   Planner(
@@ -121,8 +117,7 @@ public final class Planner {
     var input = input(builder, slot, recent);
     return DecisionOrder.failedPrecondition(input)
         .map(failure -> planAfterFailure(input, failure, builder))
-        .orElseGet(
-            () -> toPlan(evaluation.evaluate(input, Optional.empty()), builder));
+        .orElseGet(() -> toPlan(evaluation.evaluate(input, Optional.empty()), builder));
   }
 
   private List<Blocker> findMissingWhilePaused(PlanBuilder builder) {
@@ -207,7 +202,8 @@ public final class Planner {
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;
     var plan =
         builder
-            .buildFromResult(TemplateHold.keepLiveTemplates(effectiveInput, decision.heldTemplates()), result)
+            .buildFromResult(
+                TemplateHold.keepLiveTemplates(effectiveInput, decision.heldTemplates()), result)
             .withPendingSteps(DecisionOrder.PREVIEW.pendingSteps(effectiveInput));
     return AutomaticExpansion.addTo(
         evictionPause.map(plan::withReadyNote).orElse(plan), input, recent);

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PodReplacement;

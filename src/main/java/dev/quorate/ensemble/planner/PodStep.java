@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -14,7 +13,6 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +22,11 @@ import java.util.Optional;
  * @param isAllowedDisruption whether it has passed the {@link DisruptionPolicy}
  */
 record PodStep(
-    PlanInput input, Stage stage, Action.Disruptive action, Role role, boolean isAllowedDisruption) {
+    PlanInput input,
+    Stage stage,
+    Action.Disruptive action,
+    Role role,
+    boolean isAllowedDisruption) {
   static Optional<PodStep> of(PlanInput input, RuleResult result) {
     if (!(result.findAction().orElse(null) instanceof Action.Disruptive action)) {
       return Optional.empty();
@@ -69,10 +71,19 @@ record PodStep(
           case Action.EvictPod _ ->
               isAllowedDisruption || stage.reason() == Reason.RESTARTING_MEMBERS;
           case Action.DeletePod delete -> isAllowedDisruption || delete.reason() == Reason.HEALING;
-          case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.Reconfigure _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _ -> false;
+          case Action.AddPod _,
+              Action.BeginHistory _,
+              Action.GrowClaim _,
+              Action.OrphanPods _,
+              Action.Reconfigure _,
+              Action.RemovePods _,
+              Action.ReplaceVolumes _,
+              Action.StopMembers _ ->
+              false;
         };
     return isForTemplate
-        && action.onlyMember()
+        && action
+            .onlyMember()
             .map(input.state()::member)
             .filter(member -> !input.runsDesiredRevision(member))
             .flatMap(ObservedMember::pod)
@@ -85,7 +96,14 @@ record PodStep(
       case Action.AddPod _, Action.ReplaceVolumes _ -> true;
       case Action.Reconfigure change ->
           stage.reason() == Reason.REPLACING_MEMBER && !change.change().leaving().isEmpty();
-      case Action.BeginHistory _, Action.DeletePod _, Action.EvictPod _, Action.GrowClaim _, Action.OrphanPods _, Action.RemovePods _, Action.StopMembers _ -> false;
+      case Action.BeginHistory _,
+          Action.DeletePod _,
+          Action.EvictPod _,
+          Action.GrowClaim _,
+          Action.OrphanPods _,
+          Action.RemovePods _,
+          Action.StopMembers _ ->
+          false;
     };
   }
 

@@ -30,7 +30,11 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
 
   /** Replaces everything but a repair with a wait, if only repairs are allowed. */
   static Decision selectRepair(Decision decision) {
-    return decision.origin().repairsOnly().map(repairs -> decision.with(repairs.select(decision.result()))).orElse(decision);
+    return decision
+        .origin()
+        .repairsOnly()
+        .map(repairs -> decision.with(repairs.select(decision.result())))
+        .orElse(decision);
   }
 
   private RuleResult select(RuleResult result) {
@@ -50,7 +54,14 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
       case Action.Reconfigure change -> rejoins && change.from().voters().size() > 1;
       case Action.AnnotatePvc _, Action.ReplaceVolumes _ -> rejoins;
       case Action.GrowClaim _ -> true;
-      case Action.AddPod _, Action.BeginHistory _, Action.EvictPod _, Action.OrphanPods _, Action.RemovePods _, Action.StopMembers _, Action.NonDisruptive _ -> false;
+      case Action.AddPod _,
+          Action.BeginHistory _,
+          Action.EvictPod _,
+          Action.OrphanPods _,
+          Action.RemovePods _,
+          Action.StopMembers _,
+          Action.NonDisruptive _ ->
+          false;
     };
   }
 
@@ -76,7 +87,18 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
       case Action.Apply(var object) ->
           object instanceof PodDisruptionBudget || object.equals(input.desired().membership());
       case Action.AnnotatePvc _, Action.CreateCertificates _, Action.AutoExpandPvc _ -> true;
-      case Action.AdoptObject _, Action.AdvanceCaRotation _, Action.AnswerBootstrap _, Action.CopyCredentials _, Action.CreateSuperuser _, Action.DeleteVolumes _, Action.Prune _, Action.RecreateUnboundPvcs _, Action.RetryStart _, Action.SaveForRollback _, Action.UpdatePvc _ -> false;
+      case Action.AdoptObject _,
+          Action.AdvanceCaRotation _,
+          Action.AnswerBootstrap _,
+          Action.CopyCredentials _,
+          Action.CreateSuperuser _,
+          Action.DeleteVolumes _,
+          Action.Prune _,
+          Action.RecreateUnboundPvcs _,
+          Action.RetryStart _,
+          Action.SaveForRollback _,
+          Action.UpdatePvc _ ->
+          false;
     };
   }
 }

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.Named;
-import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.repair.DivergenceGate;
@@ -25,7 +24,9 @@ record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate
   @Override
   public Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     var reason = disruption.stage().reason();
-    return disruption.action().onlyMember()
+    return disruption
+        .action()
+        .onlyMember()
         .filter(_ -> reason == Reason.REPLACING_MEMBER || reason == Reason.GROWING_VOLUMES)
         .filter(_ -> DivergenceGate.findBlocker(input).isEmpty())
         .filter(id -> !MemberAvailability.servesNoClients(input, input.state().member(id)))

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.planner;
 
-import java.util.ArrayList;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
@@ -10,6 +9,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Role;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,9 +50,11 @@ final class TemplateHold {
     List<Release> releases = new ArrayList<>();
     Stream.of(Role.values())
         .flatMap(role -> PendingTemplate.of(decision.input(), role).stream())
-        .forEach(change -> findRelease(change, step).ifPresentOrElse(releases::add, () -> held.add(change)));
+        .forEach(change ->
+            findRelease(change, step).ifPresentOrElse(releases::add, () -> held.add(change)));
     var result =
-        step.flatMap(s -> s.waitForTemplate(held)).orElseGet(() -> explain(decision.result(), held));
+        step.flatMap(s -> s.waitForTemplate(held))
+            .orElseGet(() -> explain(decision.result(), held));
     for (var release : releases) {
       result = DecisionTrail.endWith(result, "TemplateHold." + release);
     }
@@ -74,7 +76,9 @@ final class TemplateHold {
     if (change.input().recent().podRejection().isPresent()) {
       return Optional.empty();
     }
-    return Stream.of(Release.values()).filter(release -> applies(release, change, step)).findFirst();
+    return Stream.of(Release.values())
+        .filter(release -> applies(release, change, step))
+        .findFirst();
   }
 
   private static boolean applies(Release release, PendingTemplate change, Optional<PodStep> step) {
@@ -98,7 +102,9 @@ final class TemplateHold {
 
   private static boolean isRejectedByKubelet(PendingTemplate change) {
     return change.pods().anyMatch(TemplateHold::wasRejected)
-        && change.pods().noneMatch(pod -> pod.ready() && pod.revision().equals(change.live().revision()));
+        && change
+            .pods()
+            .noneMatch(pod -> pod.ready() && pod.runsRevision(change.live().revision().orElseThrow()));
   }
 
   private static boolean wasRejected(PodFacts pod) {

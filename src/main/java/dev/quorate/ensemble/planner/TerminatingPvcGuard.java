@@ -16,8 +16,9 @@ import java.util.List;
 
 /**
  * Keeps every action from removing a pod whose terminating PVC has data that the ensemble needs,
- * because Kubernetes deletes that PVC together with the pod (invariant I15). It applies to the result of every rule. A rule only has to look at such PVCs if it
- * can choose a different member or step instead.
+ * because Kubernetes deletes that PVC together with the pod (invariant I15). It applies to the
+ * result of every rule. A rule only has to look at such PVCs if it can choose a different member or
+ * step instead.
  */
 final class TerminatingPvcGuard {
   private TerminatingPvcGuard() {}

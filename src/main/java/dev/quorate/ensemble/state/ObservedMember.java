@@ -41,9 +41,7 @@ public record ObservedMember(
    * has no revision annotation (invariant I2), or if no member of this role is desired.
    */
   public boolean runsDesiredRevision(Revisions desired) {
-    var revision = desired.forMember(id);
-    return revision.isPresent()
-        && pod.flatMap(PodFacts::revision).equals(revision)
+    return pod.flatMap(facts -> desired.forMember(id).filter(facts::runsRevision)).isPresent()
         && !needsSyncGuard(desired);
   }
 

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.HostName;
-import dev.quorate.model.Labels;
+import dev.quorate.model.Revision;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.ZooKeeperVersion;
@@ -67,7 +67,7 @@ public record PodFacts(
    *     servers
    */
   public record Settings(
-      Optional<String> revision,
+      Optional<Revision> revision,
       Optional<String> configMap,
       Optional<ZooKeeperVersion> version,
       TlsStage tls,
@@ -197,13 +197,23 @@ public record PodFacts(
     return readiness.ready();
   }
 
-  public Optional<String> revision() {
+  public Optional<Revision> revision() {
     return settings.revision();
   }
 
-  /** Like {@link #revision}, but without the mark for outdated addresses of the voters. */
+  /** Whether the pod is what a template with this hash would create now. */
+  public boolean runsRevision(String hash) {
+    return revision().filter(own -> own.isExactly(hash)).isPresent();
+  }
+
+  /** The hash of the template that the pod was created from; empty if that was edited. */
   public Optional<String> templateRevision() {
-    return revision().map(revision -> revision.replace(Labels.STALE_ADDRESSES_SUFFIX, ""));
+    return revision().filter(revision -> !revision.isEdited()).map(Revision::hash);
+  }
+
+  /** The revision for messages. */
+  public String describeRevision() {
+    return revision().map(Revision::toString).orElse("unknown");
   }
 
   public TlsStage tls() {

@@ -40,10 +40,11 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
 
   /** Earlier releases recorded no layout, so its absence is no sign of a manual change. */
   private static boolean addsMissingLayout(Action action, ObservedState observed) {
-    return action instanceof Action.AnnotatePvc annotate && observed
-        .dataPvcs()
-        .filter(pvc -> pvc.name().equals(annotate.pvc()))
-        .anyMatch(pvc -> pvc.hasFormed() && pvc.records().layout().isEmpty());
+    return action instanceof Action.AnnotatePvc annotate
+        && observed
+            .dataPvcs()
+            .filter(pvc -> pvc.name().equals(annotate.pvc()))
+            .anyMatch(pvc -> pvc.hasFormed() && pvc.records().layout().isEmpty());
   }
 
   /**

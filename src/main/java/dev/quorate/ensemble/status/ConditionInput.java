@@ -251,7 +251,16 @@ record ConditionInput(
     return switch (failure.action()) {
       case Action.DeletePod delete -> Blocker.of(failure.reason(), delete.pod(), failure.message());
       case Action.EvictPod evict -> Blocker.of(failure.reason(), evict.pod(), failure.message());
-      case Action.AddPod _, Action.BeginHistory _, Action.GrowClaim _, Action.OrphanPods _, Action.Reconfigure _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _, Action.NonDisruptive _ -> Blocker.of(failure.reason(), failure.message());
+      case Action.AddPod _,
+          Action.BeginHistory _,
+          Action.GrowClaim _,
+          Action.OrphanPods _,
+          Action.Reconfigure _,
+          Action.RemovePods _,
+          Action.ReplaceVolumes _,
+          Action.StopMembers _,
+          Action.NonDisruptive _ ->
+          Blocker.of(failure.reason(), failure.message());
     };
   }
 }

@@ -78,7 +78,18 @@ final class LeaderChangeCause {
           when change.change().leaving().stream().map(input::memberName).anyMatch(leader::equals) ->
           Optional.of(REMOVAL);
       case Action.StopMembers _ when input.isStopped() -> Optional.of(STOP);
-      case Action.AddPod _, Action.BeginHistory _, Action.DeletePod _, Action.EvictPod _, Action.GrowClaim _, Action.OrphanPods _, Action.Reconfigure _, Action.RemovePods _, Action.ReplaceVolumes _, Action.StopMembers _, Action.NonDisruptive _ -> Optional.empty();
+      case Action.AddPod _,
+          Action.BeginHistory _,
+          Action.DeletePod _,
+          Action.EvictPod _,
+          Action.GrowClaim _,
+          Action.OrphanPods _,
+          Action.Reconfigure _,
+          Action.RemovePods _,
+          Action.ReplaceVolumes _,
+          Action.StopMembers _,
+          Action.NonDisruptive _ ->
+          Optional.empty();
     };
   }
 

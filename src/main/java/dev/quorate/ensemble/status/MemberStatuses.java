@@ -4,6 +4,7 @@ import dev.quorate.api.MemberStatus;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.MemberHealth;
+import dev.quorate.model.Revision;
 import dev.quorate.model.ServerMode;
 import java.util.List;
 
@@ -28,7 +29,7 @@ final class MemberStatuses {
         serving.map(Serving::mode).map(MemberStatuses::role).orElse(null),
         MemberState.textOf(health.reason()),
         serving.map(Serving::version).orElse(null),
-        pod.flatMap(PodFacts::revision).orElse(null),
+        pod.flatMap(PodFacts::revision).map(Revision::toString).orElse(null),
         ready,
         ready ? null : BoundedText.truncate(input.notReadyMessage(health.id())),
         pod.isPresent() && !pod.get().has(PodFacts.Flag.VOTER_HOST_ALIASES) ? "DNS" : null);

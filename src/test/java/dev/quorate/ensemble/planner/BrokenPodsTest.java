@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
 import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -95,10 +94,9 @@ class BrokenPodsTest {
   void replacesAStartedPodWithoutAQuorumIfOnlyItsAddressesAreStale() {
     var states = ObservedStates.healthy(3).justStarted(1).justStarted(2).justStarted(3);
 
-    assertThat(next(states.revision(OLD + Labels.STALE_ADDRESSES_SUFFIX)))
+    assertThat(next(states.revision(OLD + "-former-addresses")))
         .allMatch(step -> step.startsWith("wait for "));
-    assertThat(next(states.revision(DESIRED + Labels.STALE_ADDRESSES_SUFFIX)))
-        .containsExactly("delete zk-0");
+    assertThat(next(states.revision(DESIRED + "-former-addresses"))).containsExactly("delete zk-0");
   }
 
   private static ObservedStates unready(ObservedStates states, int seconds) {

@@ -122,7 +122,7 @@ class RestartCauseTest {
   @Test
   void newServiceAddressIsNotBlamedOnTheSpec() {
     run(spec());
-    states.revision(revision(spec()) + Labels.STALE_ADDRESSES_SUFFIX);
+    states.revision(revision(spec()) + "-former-addresses");
     assertThat(restartFor(spec()))
         .isEqualTo("restarting zk-0: the IP address of a voter's Service changed");
   }

@@ -30,9 +30,7 @@ public final class RuleCounter {
   public Planner planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
     return new Planner(
-        render,
-        intervals,
-        new RuleEvaluator(rules, DecisionOrder.DISRUPTION_POLICY));
+        render, intervals, new RuleEvaluator(rules, DecisionOrder.DISRUPTION_POLICY));
   }
 
   /** Returns the count of each rule by its name, in the order of evaluation. */

@@ -79,9 +79,7 @@ class TerminatingPvcTest {
                 new Stage(Reason.HEALING, ""),
                 Action.DeletePod.of(id, input.pod(id).orElseThrow(), Reason.HEALING, ""));
     var planner =
-        new PlannerFixture(
-            new RuleEvaluator(
-                List.of(rule), DecisionOrder.DISRUPTION_POLICY));
+        new PlannerFixture(new RuleEvaluator(List.of(rule), DecisionOrder.DISRUPTION_POLICY));
     return planner.plan(Ensembles.three(), states.pvcTerminating(1)).actions().stream()
         .anyMatch(Action::isDisruptive);
   }

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Revision;
 import dev.quorate.testing.ObservedStates;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -167,7 +168,8 @@ class StatusPropertiesTest {
           assertThat(desired).allMatch(id -> state.member(id).pod().orElseThrow().ready());
           assertThat(
                   state.members().values().stream()
-                      .flatMap(m -> m.pod().flatMap(PodFacts::revision).stream()))
+                      .flatMap(m -> m.pod().flatMap(PodFacts::revision).stream())
+                      .map(Revision::toString))
               .containsOnly(planned.plan().revisions().orElseThrow().voters());
           assertThat(planned.executionResult().failure()).isEmpty();
           assertThat(planned.validated().ensemble().paused()).isFalse();

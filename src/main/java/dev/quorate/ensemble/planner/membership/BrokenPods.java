@@ -8,9 +8,9 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.health.RevisionChange;
-import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Revision;
 import dev.quorate.model.Role;
 import java.time.Duration;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class BrokenPods {
       return Optional.empty();
     }
     var desired = input.desired().revisions().forMember(id);
-    boolean outdated = desired.isPresent() && !pod.revision().equals(desired);
+    boolean outdated = desired.isPresent() && !pod.runsRevision(desired.get());
     return outdated
             && !awaitsContainerRestart(input, pod)
             && !PendingTemplate.protects(input, id)
@@ -75,8 +75,7 @@ public final class BrokenPods {
             && !wouldLoseNeededData(input, id)
         ? Optional.of(
             "the pod %s the outdated revision %s; the current revision is %s"
-                    .formatted(
-                        describeWait(input, id), pod.revision().orElse("unknown"), desired.get())
+                    .formatted(describeWait(input, id), pod.describeRevision(), desired.get())
                 + RevisionChange.of(input.state().member(id), input.desired().revisions())
                     .map(change -> ", because " + change.describe())
                     .orElse(""))
@@ -192,7 +191,7 @@ public final class BrokenPods {
     return input
         .pod(id)
         .flatMap(PodFacts::revision)
-        .equals(desired.map(revision -> revision + Labels.STALE_ADDRESSES_SUFFIX));
+        .equals(desired.map(hash -> Revision.parse(hash).withStaleAddresses(true)));
   }
 
   private static boolean isTemplateProven(PlanInput input, MemberId id) {

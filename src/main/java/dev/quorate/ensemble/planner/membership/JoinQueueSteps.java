@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.planner.membership;
 
-import java.util.Set;
 import dev.quorate.ensemble.desired.pod.JoinQueueTemplate;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -17,6 +16,7 @@ import dev.quorate.model.ServerLine;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  */
 public final class JoinQueueSteps {
   private static final int MIN_FAULT_TOLERANT_VOTERS = 3;
-  private static final Set<Reason> ROLLING_RESTART = Set.of(Reason.RESTARTING_MEMBERS, Reason.VERSION_MISMATCH);
+  private static final Set<Reason> ROLLING_RESTART =
+      Set.of(Reason.RESTARTING_MEMBERS, Reason.VERSION_MISMATCH);
 
   private JoinQueueSteps() {}
 

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.planner.preview;
 
-import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;

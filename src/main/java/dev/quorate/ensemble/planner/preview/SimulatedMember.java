@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
+import dev.quorate.model.Revision;
 import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
 import java.time.Instant;
@@ -69,14 +70,14 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
     return buildPod(
         "imagined",
         "imagined",
-        settings(revision, configMap, input.topology().tls()),
+        settings(revision.map(Revision::parse), configMap, input.topology().tls()),
         member.pod().flatMap(PodFacts::ip),
         PodFacts.UserRequests.NONE,
         Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
   }
 
   private PodFacts.Settings settings(
-      Optional<String> revision, Optional<String> configMap, TlsStage tls) {
+      Optional<Revision> revision, Optional<String> configMap, TlsStage tls) {
     return new PodFacts.Settings(
         revision, configMap, Optional.empty(), tls, input.topology().auth());
   }

@@ -100,7 +100,7 @@ final class LeaderlessRestart {
         ("the ensemble has no leader, and the pod runs the outdated"
                 + " revision %s; the current revision is %s")
             .formatted(
-                pod.revision().orElse("unknown"),
+                pod.describeRevision(),
                 input.desired().revisions().forMember(id).orElse("unknown")));
   }
 }

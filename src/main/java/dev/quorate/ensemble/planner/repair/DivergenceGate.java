@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner.repair;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
-import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner.restart;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -12,7 +11,6 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
-import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.volume.TerminatingPvcs;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -44,7 +42,7 @@ import java.util.Optional;
  *
  * <p>It waits if an updated member runs the wrong version, if the only voter would lose its data
  * and stays alone, if the rollout is paused, or if the {@link RestartGate} is closed. The restart
- * of a broken member is a repair, which skips the pause and the disruption policy. 
+ * of a broken member is a repair, which skips the pause and the disruption policy.
  */
 public record RollingRestartRule(RestartGate gate) implements PlanningRule {
   private static final Duration MAX_RECONNECT_TIME = Duration.ofMinutes(1);

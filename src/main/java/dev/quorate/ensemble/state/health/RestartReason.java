@@ -55,7 +55,7 @@ public record RestartReason(Reason reason, String message) {
     if (desired.isEmpty() || member.runsDesiredRevision(revisions)) {
       return Optional.empty();
     }
-    if (member.needsSyncGuard(revisions) && pod.revision().equals(desired)) {
+    if (member.needsSyncGuard(revisions) && pod.runsRevision(desired.get())) {
       return Optional.of(
           new RestartReason(
               Reason.CONFIGURATION_CHANGED,
@@ -86,7 +86,7 @@ public record RestartReason(Reason reason, String message) {
     }
     return pod.revision().isEmpty() && ensemble.names().isAdopted()
         ? "its pod is from before the adoption (spec.adopt)"
-        : "it runs revision %s instead of %s".formatted(pod.revision().orElse("unknown"), desired);
+        : "it runs revision %s instead of %s".formatted(pod.describeRevision(), desired);
   }
 
   private static Optional<RestartReason> forRestartRequest(PodFacts pod) {
