@@ -10,6 +10,13 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.adjust.AdjustedRule;
+import dev.quorate.ensemble.planner.adjust.Adjustment;
+import dev.quorate.ensemble.planner.adjust.Decision;
+import dev.quorate.ensemble.planner.adjust.RepairsOnly;
+import dev.quorate.ensemble.planner.adjust.TemplateHold;
+import dev.quorate.ensemble.planner.adjust.TerminatingPvcGuard;
+import dev.quorate.ensemble.planner.adjust.WhileWaiting;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.adoption.AdoptionRule;
 import dev.quorate.ensemble.planner.auth.AuthPreconditions;
@@ -28,6 +35,12 @@ import dev.quorate.ensemble.planner.membership.StopEnsembleRule;
 import dev.quorate.ensemble.planner.membership.UnmanagedServerRule;
 import dev.quorate.ensemble.planner.membership.UnmanagedVoterRule;
 import dev.quorate.ensemble.planner.migration.MigrationRule;
+import dev.quorate.ensemble.planner.policy.ChangeSlotGate;
+import dev.quorate.ensemble.planner.policy.DisruptionPolicy;
+import dev.quorate.ensemble.planner.policy.MaintenanceWindowGate;
+import dev.quorate.ensemble.planner.policy.PodAdmissionGate;
+import dev.quorate.ensemble.planner.policy.ReplacementGate;
+import dev.quorate.ensemble.planner.policy.TimeoutGate;
 import dev.quorate.ensemble.planner.preview.ApprovalGate;
 import dev.quorate.ensemble.planner.preview.PlanPreview;
 import dev.quorate.ensemble.planner.quorum.BootstrapRule;
@@ -222,7 +235,7 @@ final class DecisionOrder {
           Adjustment.ofEachRule("DecisionOrder.exemptTwoVoters", DecisionOrder::exemptTwoVoters),
           // The only gate for an action that is exempt from the policy.
           Adjustment.ofResult("PodAdmissionGate", PodAdmissionGate::holdIfRejected),
-          Adjustment.ofDecision("DisruptionPolicy", DisruptionPolicy::holdIfClosed),
+          Adjustment.ofDecision("DisruptionPolicy", Decision::applyPolicy),
           // Before the later rules, whose restarts the waiting pods would block.
           // Exempt: the wait for a change slot, and fewer than three voters.
           Adjustment.ofDecision(
@@ -243,8 +256,7 @@ final class DecisionOrder {
               JoinQueueSteps::afterPreviousJoinIsRecorded));
 
   /** Evaluates the rules on a projected state, to list the steps that lie ahead. */
-  static final PlanPreview PREVIEW =
-      new PlanPreview(AdjustedRule.of(RULES, Adjustment.OfEachRule::isPreviewed));
+  static final PlanPreview PREVIEW = new PlanPreview(AdjustedRule.forPreview(RULES, ADJUSTMENTS));
 
   /**
    * Holds back a {@link RuleResult.Disrupt} at its first closed gate. A {@link RuleResult.Act} is

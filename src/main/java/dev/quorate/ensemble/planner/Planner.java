@@ -10,6 +10,10 @@ import dev.quorate.ensemble.plan.Plan.Outcome;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.adjust.Decision;
+import dev.quorate.ensemble.planner.adjust.RepairsOnly;
+import dev.quorate.ensemble.planner.adjust.RuleEvaluator;
+import dev.quorate.ensemble.planner.adjust.TemplateHold;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.membership.UnscheduledSurvivor;
@@ -59,7 +63,10 @@ public final class Planner {
   public Planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
     this(
-        render, intervals, new RuleEvaluator(DecisionOrder.RULES, DecisionOrder.DISRUPTION_POLICY));
+        render,
+        intervals,
+        new RuleEvaluator(
+            DecisionOrder.RULES, DecisionOrder.ADJUSTMENTS, DecisionOrder.DISRUPTION_POLICY));
   }
 
   Planner(
@@ -117,7 +124,7 @@ public final class Planner {
     var input = input(builder, slot, recent);
     return DecisionOrder.failedPrecondition(input)
         .map(failure -> planAfterFailure(input, failure, builder))
-        .orElseGet(() -> toPlan(evaluation.evaluate(input, Optional.empty()), builder));
+        .orElseGet(() -> toPlan(evaluation.evaluate(input), builder));
   }
 
   private List<Blocker> findMissingWhilePaused(PlanBuilder builder) {
@@ -135,7 +142,7 @@ public final class Planner {
           .buildBlocked(Outcome.PRECONDITION_FAILED, precondition.value())
           .endedBy(precondition.name());
     }
-    var decision = evaluation.evaluate(input, Optional.of(repairs));
+    var decision = evaluation.evaluate(repairs);
     var result = DecisionTrail.startWith(precondition.name(), decision.result());
     return repairs
         .restrict(toPlan(decision.with(result), builder))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.plan.NamedRule;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.Plan.Outcome;
+import dev.quorate.ensemble.planner.adjust.Adjustment;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.JoinQueues;

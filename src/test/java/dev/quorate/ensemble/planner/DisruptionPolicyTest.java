@@ -10,6 +10,7 @@ import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.planner.policy.DisruptionPolicy;
 import dev.quorate.ensemble.planner.repair.DataDamageCheck;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;

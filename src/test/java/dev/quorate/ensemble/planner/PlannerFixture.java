@@ -5,6 +5,8 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.planner.adjust.RuleEvaluator;
+import dev.quorate.ensemble.planner.policy.DisruptionPolicy;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.RecordKeys;
@@ -35,7 +37,7 @@ public final class PlannerFixture {
   }
 
   PlannerFixture(DisruptionPolicy disruptionPolicy) {
-    this(new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
+    this(new RuleEvaluator(DecisionOrder.RULES, DecisionOrder.ADJUSTMENTS, disruptionPolicy));
   }
 
   PlannerFixture(RuleEvaluator evaluator) {

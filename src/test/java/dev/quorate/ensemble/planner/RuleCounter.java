@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.NamedRule;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.adjust.RuleEvaluator;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Topology;
 import java.util.ArrayList;
@@ -30,7 +31,9 @@ public final class RuleCounter {
   public Planner planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
     return new Planner(
-        render, intervals, new RuleEvaluator(rules, DecisionOrder.DISRUPTION_POLICY));
+        render,
+        intervals,
+        new RuleEvaluator(rules, DecisionOrder.ADJUSTMENTS, DecisionOrder.DISRUPTION_POLICY));
   }
 
   /** Returns the count of each rule by its name, in the order of evaluation. */

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.adjust.RuleEvaluator;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
@@ -79,7 +80,9 @@ class TerminatingPvcTest {
                 new Stage(Reason.HEALING, ""),
                 Action.DeletePod.of(id, input.pod(id).orElseThrow(), Reason.HEALING, ""));
     var planner =
-        new PlannerFixture(new RuleEvaluator(List.of(rule), DecisionOrder.DISRUPTION_POLICY));
+        new PlannerFixture(
+            new RuleEvaluator(
+                List.of(rule), DecisionOrder.ADJUSTMENTS, DecisionOrder.DISRUPTION_POLICY));
     return planner.plan(Ensembles.three(), states.pvcTerminating(1)).actions().stream()
         .anyMatch(Action::isDisruptive);
   }

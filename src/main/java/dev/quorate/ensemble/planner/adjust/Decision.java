@@ -1,20 +1,21 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.policy.DisruptionPolicy;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of the deciding rule on its way through {@link DecisionOrder#ADJUSTMENTS}.
+ * The result of the deciding rule on its way through {@code DecisionOrder.ADJUSTMENTS}.
  *
  * @param wasHeldByPolicy whether the policy has held the rule's disruption back, whatever has
  *     replaced that result since
  * @param heldTemplates the changes that stay out of their StatefulSets
  */
-record Decision(
+public record Decision(
     Origin origin,
     RuleResult result,
     boolean wasHeldByPolicy,
@@ -26,7 +27,7 @@ record Decision(
    * @param remainingRules the deciding rule, and the rules after it
    * @param repairsOnly present if a failed precondition allows only repairs
    */
-  record Origin(
+  public record Origin(
       PlanInput input,
       List<PlanningRule> remainingRules,
       DisruptionPolicy policy,
@@ -36,7 +37,7 @@ record Decision(
     return new Decision(origin, result, false, List.of());
   }
 
-  PlanInput input() {
+  public PlanInput input() {
     return origin.input();
   }
 
@@ -47,12 +48,19 @@ record Decision(
         : Optional.empty();
   }
 
-  Decision with(RuleResult newResult) {
+  public Decision with(RuleResult newResult) {
     return new Decision(origin, newResult, wasHeldByPolicy, heldTemplates);
   }
 
-  Decision withPolicyHold(RuleResult.Held held) {
-    return new Decision(origin, held, true, heldTemplates);
+  /** Holds the disruption back, if a gate of the policy is closed. */
+  public Decision applyPolicy() {
+    return result instanceof RuleResult.Disrupt disruption
+        ? origin
+            .policy()
+            .findBlocker(input(), disruption)
+            .map(held -> new Decision(origin, held, true, heldTemplates))
+            .orElse(this)
+        : this;
   }
 
   Decision withHeldTemplates(List<PendingTemplate> held) {

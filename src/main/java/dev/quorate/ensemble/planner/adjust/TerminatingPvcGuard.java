@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
@@ -20,11 +20,11 @@ import java.util.List;
  * result of every rule. A rule only has to look at such PVCs if it can choose a different member or
  * step instead.
  */
-final class TerminatingPvcGuard {
+public final class TerminatingPvcGuard {
   private TerminatingPvcGuard() {}
 
   /** Returns the result, or a wait if its action would lose data. */
-  static RuleResult check(PlanInput input, RuleResult result) {
+  public static RuleResult check(PlanInput input, RuleResult result) {
     var blockers = result.findAction().map(action -> findBlockers(input, action)).orElse(List.of());
     return blockers.isEmpty() ? result : RuleResult.waitIfBlocked(blockers);
   }

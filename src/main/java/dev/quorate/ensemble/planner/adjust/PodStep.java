@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PendingTemplate;
@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
+import dev.quorate.ensemble.planner.policy.DisruptionPolicy;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;

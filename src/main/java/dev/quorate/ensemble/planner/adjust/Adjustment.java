@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -6,10 +6,10 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * An entry of {@link DecisionOrder#ADJUSTMENTS}: something that can change what a rule has decided.
+ * An entry of {@code DecisionOrder.ADJUSTMENTS}: something that can change what a rule has decided.
  * It returns its argument if it does not apply.
  */
-sealed interface Adjustment {
+public sealed interface Adjustment {
   /** The class or method to read. The debug log shows it if the entry has changed the result. */
   String name();
 

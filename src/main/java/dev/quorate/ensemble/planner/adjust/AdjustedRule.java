@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -8,13 +8,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A rule whose results pass through the adjustments that apply to each rule. */
-record AdjustedRule(PlanningRule rule, List<Adjustment.OfEachRule> adjustments)
+public record AdjustedRule(PlanningRule rule, List<Adjustment.OfEachRule> adjustments)
     implements PlanningRule {
 
-  /** Gives each rule those of {@link DecisionOrder#ADJUSTMENTS} that the filter accepts. */
-  static List<PlanningRule> of(List<PlanningRule> rules, Predicate<Adjustment.OfEachRule> filter) {
+  /** Gives each rule the adjustments that also apply to the steps that are shown for approval. */
+  public static List<PlanningRule> forPreview(List<PlanningRule> rules, List<Adjustment> all) {
+    return of(rules, all, Adjustment.OfEachRule::isPreviewed);
+  }
+
+  static List<PlanningRule> of(
+      List<PlanningRule> rules, List<Adjustment> all, Predicate<Adjustment.OfEachRule> filter) {
     var adjustments =
-        DecisionOrder.ADJUSTMENTS.stream()
+        all.stream()
             .filter(Adjustment.OfEachRule.class::isInstance)
             .map(Adjustment.OfEachRule.class::cast)
             .filter(filter)

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.policy;
 
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.Named;
@@ -23,25 +23,13 @@ public record DisruptionPolicy(List<Named<Gate>> gates) {
 
   /** One condition for starting a disruption, as a pure function of the input. */
   @FunctionalInterface
-  interface Gate {
+  public interface Gate {
     /** Returns empty if this gate allows the disruption. */
     Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption);
   }
 
-  /** Holds the disruption of a decision back, if a gate of its policy is closed. */
-  static Decision holdIfClosed(Decision decision) {
-    return decision.result() instanceof RuleResult.Disrupt disruption
-        ? decision
-            .origin()
-            .policy()
-            .findBlocker(decision.input(), disruption)
-            .map(decision::withPolicyHold)
-            .orElse(decision)
-        : decision;
-  }
-
   /** Returns empty if all gates allow the disruption. */
-  Optional<RuleResult.Held> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+  public Optional<RuleResult.Held> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     return gates.stream()
         .flatMap(gate ->
             gate

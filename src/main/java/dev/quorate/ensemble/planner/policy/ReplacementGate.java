@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.policy;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * give one member after another a new pod. A member without clients loses none, and different data
  * is settled only by a replacement, so neither waits.
  */
-record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate {
+public record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate {
   @Override
   public Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
     var reason = disruption.stage().reason();

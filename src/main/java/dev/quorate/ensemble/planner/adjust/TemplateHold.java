@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DecisionTrail;
@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.policy.ChangeSlotGate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Role;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * <p>Releasing a change takes a separate reconciliation. It applies the template, and the step that
  * needs the template follows when the StatefulSet controller has seen it.
  */
-final class TemplateHold {
+public final class TemplateHold {
   /** Why a change may enter its StatefulSet. */
   enum Release {
     /** The next action is the first one of the change, or is pointless without it. */
@@ -41,7 +42,7 @@ final class TemplateHold {
   private TemplateHold() {}
 
   /** Decides which changes are released, given what the rules want to do next. */
-  static Decision holdOrRelease(Decision decision) {
+  public static Decision holdOrRelease(Decision decision) {
     if (decision.origin().repairsOnly().isPresent()) {
       return decision; // Such a plan applies no StatefulSet.
     }
@@ -62,7 +63,7 @@ final class TemplateHold {
   }
 
   /** Returns the input with the StatefulSets to apply. The desired revisions stay as they are. */
-  static PlanInput keepLiveTemplates(PlanInput input, List<PendingTemplate> held) {
+  public static PlanInput keepLiveTemplates(PlanInput input, List<PendingTemplate> held) {
     var desired = input.desired();
     for (var change : held) {
       var set = desired.statefulSet(change.role()).orElseThrow();
@@ -104,7 +105,8 @@ final class TemplateHold {
     return change.pods().anyMatch(TemplateHold::wasRejected)
         && change
             .pods()
-            .noneMatch(pod -> pod.ready() && pod.runsRevision(change.live().revision().orElseThrow()));
+            .noneMatch(
+                pod -> pod.ready() && pod.runsRevision(change.live().revision().orElseThrow()));
   }
 
   private static boolean wasRejected(PodFacts pod) {

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.policy;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
@@ -13,10 +13,11 @@ import java.util.Optional;
  * Blocks a disruption outside the maintenance windows in {@code spec.rollout.windows}. The message
  * gives the next opening as an absolute time, so that the status does not change before then.
  */
-final class MaintenanceWindowGate {
+public final class MaintenanceWindowGate {
   private MaintenanceWindowGate() {}
 
-  static Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+  public static Optional<DisruptionBlocker> findBlocker(
+      PlanInput input, RuleResult.Disrupt disruption) {
     var windows = input.ensemble().rollout().windows();
     Instant now = input.state().now();
     return windows.isOpen(now)

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
@@ -19,17 +19,17 @@ import java.util.Set;
  *
  * @param blockers the blockers of the precondition that has failed
  */
-record RepairsOnly(PlanInput input, List<Blocker> blockers) {
+public record RepairsOnly(PlanInput input, List<Blocker> blockers) {
   private static final Set<Reason> REJOINING =
       Set.of(Reason.REPAIRING_MEMBER, Reason.REPLACING_MEMBER, Reason.ADDING_MEMBER);
 
-  boolean areAllowed() {
+  public boolean areAllowed() {
     return blockers.getFirst().reason() == Reason.CLIENTS_WITH_LOGIN
         && input.formationState().isFormed();
   }
 
   /** Replaces everything but a repair with a wait, if only repairs are allowed. */
-  static Decision selectRepair(Decision decision) {
+  public static Decision selectRepair(Decision decision) {
     return decision
         .origin()
         .repairsOnly()
@@ -66,7 +66,7 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
   }
 
   /** Keeps the selected repair, and the routine actions that do not depend on the template. */
-  Plan restrict(Plan plan) {
+  public Plan restrict(Plan plan) {
     return new Plan(
         Plan.Outcome.REPAIRS_ONLY,
         plan.stage(),

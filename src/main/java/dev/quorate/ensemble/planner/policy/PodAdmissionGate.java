@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.policy;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
@@ -12,13 +12,14 @@ import java.util.Optional;
  * Keeps a working member's pod while the API server would reject its successor. The reconciler asks
  * the API server when a plan contains a {@link PodReplacement}, and plans again with a rejection.
  */
-final class PodAdmissionGate {
+public final class PodAdmissionGate {
   /** No watch reports a changed policy or quota. */
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
   private PodAdmissionGate() {}
 
-  static Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+  public static Optional<DisruptionBlocker> findBlocker(
+      PlanInput input, RuleResult.Disrupt disruption) {
     return input
         .recent()
         .podRejection()
@@ -29,7 +30,7 @@ final class PodAdmissionGate {
   }
 
   /** Also holds an action that the rest of the disruption policy ignores, such as a restore. */
-  static RuleResult holdIfRejected(PlanInput input, RuleResult result) {
+  public static RuleResult holdIfRejected(PlanInput input, RuleResult result) {
     if (!(result instanceof RuleResult.Act(var stage, Action.Disruptive action))) {
       return result;
     }

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.policy;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
@@ -16,14 +16,15 @@ import java.util.Optional;
  * reconciled often. The other waiting ensembles are not, and their status message does not change
  * when a slot is passed on.
  */
-final class ChangeSlotGate {
+public final class ChangeSlotGate {
   private ChangeSlotGate() {}
 
-  static Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+  public static Optional<DisruptionBlocker> findBlocker(
+      PlanInput input, RuleResult.Disrupt disruption) {
     return findBlocker(input);
   }
 
-  static Optional<DisruptionBlocker> findBlocker(PlanInput input) {
+  public static Optional<DisruptionBlocker> findBlocker(PlanInput input) {
     return switch (input.slot()) {
       case ChangeSlot.Granted _ -> Optional.empty();
       case ChangeSlot.Queued queued ->

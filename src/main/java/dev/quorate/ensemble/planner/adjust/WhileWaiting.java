@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DecisionTrail;
@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The adjustments that let other work continue while the deciding rule waits or is held back. */
-final class WhileWaiting {
+public final class WhileWaiting {
   private WhileWaiting() {}
 
-  static Decision removeWaitingPods(Decision decision) {
+  public static Decision removeWaitingPods(Decision decision) {
     return decision
         .policyHold()
         .flatMap(held -> JoinQueueSteps.removeWaitingPods(decision.input(), held))
@@ -24,7 +24,7 @@ final class WhileWaiting {
   }
 
   /** Lets the held rule and the later ones heal a failed member or finish an operation. */
-  static Decision evaluateLaterRules(Decision decision) {
+  public static Decision evaluateLaterRules(Decision decision) {
     return decision
         .policyHold()
         .flatMap(held ->
@@ -47,7 +47,7 @@ final class WhileWaiting {
   }
 
   /** Expands a volume that may be about to fill up, if the policy allows that. */
-  static Decision expandVolume(Decision decision) {
+  public static Decision expandVolume(Decision decision) {
     var result = decision.result();
     boolean laterRuleHasDecided = decision.wasHeldByPolicy() && decision.policyHold().isEmpty();
     var expansion = UrgentExpansion.expandWhileWaiting(decision.input(), result);

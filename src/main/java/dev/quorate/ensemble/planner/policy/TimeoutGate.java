@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.policy;
 
 import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.desired.pod.KubeletProbes;
@@ -19,10 +19,11 @@ import java.util.Optional;
  * endlessly. The gate checks the desired values, so the change that raises them may start: the
  * followers get the new {@code initLimit} before the leader restarts.
  */
-final class TimeoutGate {
+public final class TimeoutGate {
   private TimeoutGate() {}
 
-  static Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+  public static Optional<DisruptionBlocker> findBlocker(
+      PlanInput input, RuleResult.Disrupt disruption) {
     var kind = PendingStep.Kind.of(disruption.action(), disruption.stage().reason());
     return DataTimes.of(input.state())
         .filter(_ -> kind != PendingStep.Kind.GROW_VOLUME)

@@ -1,31 +1,41 @@
-package dev.quorate.ensemble.planner;
+package dev.quorate.ensemble.planner.adjust;
 
 import dev.quorate.ensemble.plan.DecisionTrail;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.policy.DisruptionPolicy;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Evaluates the rules in order until one acts, waits or reports, and passes its result through
- * {@link DecisionOrder#ADJUSTMENTS}.
+ * {@code DecisionOrder.ADJUSTMENTS}.
  */
-final class RuleEvaluator {
+public final class RuleEvaluator {
   private final List<PlanningRule> rules;
+  private final List<Adjustment> adjustments;
   private final DisruptionPolicy policy;
 
-  RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
-    this.rules = AdjustedRule.of(rules, _ -> true);
+  public RuleEvaluator(
+      List<PlanningRule> rules, List<Adjustment> adjustments, DisruptionPolicy policy) {
+    this.rules = AdjustedRule.of(rules, adjustments, _ -> true);
+    this.adjustments = List.copyOf(adjustments);
     this.policy = policy;
   }
 
-  /**
-   * @param repairsOnly present if a failed precondition allows only repairs
-   */
-  Decision evaluate(PlanInput input, Optional<RepairsOnly> repairsOnly) {
-    var decision = evaluateRules(input, repairsOnly);
-    for (var entry : DecisionOrder.ADJUSTMENTS) {
+  public Decision evaluate(PlanInput input) {
+    return adjust(evaluateRules(input, Optional.empty()));
+  }
+
+  /** Evaluates the rules after a failed precondition that still allows repairs. */
+  public Decision evaluate(RepairsOnly repairs) {
+    return adjust(evaluateRules(repairs.input(), Optional.of(repairs)));
+  }
+
+  private Decision adjust(Decision ofRule) {
+    var decision = ofRule;
+    for (var entry : adjustments) {
       if (entry instanceof Adjustment.OfDecision(var name, var function)) {
         var adjusted = function.apply(decision);
         decision = adjusted.with(DecisionTrail.revise(decision.result(), name, adjusted.result()));
