@@ -121,6 +121,7 @@ public enum Reason {
   ROOT_MISSING("RootMissing", Severity.WARNING),
   CERTIFICATE_NOT_TAKEN("CertificateNotTaken", Severity.WARNING),
   CHANGING_AUTHORITIES("ChangingAuthorities"),
+  TRUSTED_CA_REMOVED("TrustedCaRemoved", Severity.WARNING),
   CLIENTS_IN_PLAINTEXT("ClientsInPlaintext", Severity.WARNING),
   SWITCHING_TLS("SwitchingTls"),
   CLIENTS_WITHOUT_LOGIN("ClientsWithoutLogin", Severity.WARNING),

@@ -11,6 +11,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SecretData;
 import dev.quorate.model.ZooKeeperVersion;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Computes the content of the members' credentials Secret from the Secrets that the user provides.
@@ -85,7 +87,35 @@ public final class MemberCredentials {
             .kerberos()
             .map(kerberos -> KerberosCredentials.keyVersions(kerberos.principal(), copy.data))
             .orElse(List.of()),
-        copy.problems);
+        copy.problems,
+        copy.data.equals(copy.current) ? List.of() : copy.findRemovedClientCas());
+  }
+
+  /** A CA that was renewed with the same name and key, or moved to another Secret, stays. */
+  private List<String> findRemovedClientCas() {
+    var kept = data.keySet().stream().flatMap(key -> clientCas(data, key)).toList();
+    return current.keySet().stream()
+        .sorted()
+        .flatMap(key ->
+            clientCas(current, key)
+                .filter(ca -> kept.stream().noneMatch(other -> isSameCa(ca, other)))
+                .map(ca ->
+                    "%s of Secret %s"
+                        .formatted(
+                            CertificateReader.subject(ca),
+                            key.substring(ResourceKeys.CLIENT_CA_PREFIX.length()))))
+        .toList();
+  }
+
+  private static Stream<X509Certificate> clientCas(Map<String, String> entries, String key) {
+    return key.startsWith(ResourceKeys.CLIENT_CA_PREFIX)
+        ? Pem.findCertificates(SecretData.decode(entries, key).orElse("")).stream()
+        : Stream.empty();
+  }
+
+  private static boolean isSameCa(X509Certificate one, X509Certificate other) {
+    return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
+        && one.getPublicKey().equals(other.getPublicKey());
   }
 
   /** Returns why the operator would not pass the user's Secrets on to the members. */

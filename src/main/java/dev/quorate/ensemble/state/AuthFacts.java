@@ -29,14 +29,16 @@ public record AuthFacts(
    * @param isWritten whether the Secret has this content
    * @param keyVersions the versions of the keys that the keytab has for the members' principal
    * @param problems why Secrets of the user cannot be used, each with the field and the remedy
+   * @param removedClientCas the client CAs that members stop trusting when this content is written
    */
   public record Credentials(
       SortedMap<String, String> data,
       boolean isWritten,
       List<Long> keyVersions,
-      List<String> problems) {
+      List<String> problems,
+      List<String> removedClientCas) {
     public static final Credentials NONE =
-        new Credentials(Collections.emptySortedMap(), true, List.of(), List.of());
+        new Credentials(Collections.emptySortedMap(), true, List.of(), List.of(), List.of());
 
     @Override
     public String toString() {

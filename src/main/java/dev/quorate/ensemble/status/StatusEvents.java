@@ -54,6 +54,7 @@ public final class StatusEvents {
     var after = StatusView.of(current);
     var events = new EventCollector();
     new ActionEvents(before, after, events).collect(observed, done);
+    new TrustedCaEvents(events).collect(observed, done);
     new SpecEvents(before, after, events).collect();
     new CanaryEvents(before, after, events).collect();
     new PlanEvents(before, after, events).collect();

@@ -60,6 +60,7 @@ final class EventReasons {
           Reason.RESTART_REQUESTED,
           Reason.RESTARTING_MEMBERS,
           Reason.OUTAGE_AHEAD,
+          Reason.TRUSTED_CA_REMOVED,
           Reason.ROLLOUT_PAUSED,
           Reason.TIMEOUT_TOO_SHORT,
           Reason.WAITING_FOR_WINDOW,
