@@ -78,6 +78,17 @@
     runbook_url: ZookeeperCertificateExpiring.md
     summary: A TLS certificate of ensemble {{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }} expires within three days and has not been renewed
     description: After it expires, clients may fail to connect, or restarted members may fail to rejoin. Run kubectl describe zkc to see which Secret needs a new certificate.
+- alert: ZookeeperCaRotation
+  expr: |-
+    max by (namespace, ensemble, cluster) (label_replace(
+      last_over_time(quorate_cluster_ca_rotation_deadline_timestamp_seconds[2m]),
+      "namespace", "$1", "exported_namespace", "(.+)"))
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: CaRotation.md
+    summary: The CA rotation of ensemble {{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }} {{ if gt $value 0.0 }}has its next step at {{ humanizeTimestamp $value }}{{ else }}is not complete{{ end }}
+    description: Applications that do not restart between the steps cannot reconnect. Run kubectl zk doctor to see the next step and what to do before it.
 - alert: ZookeeperBackupOverdue
   expr: |-
     max by (namespace, schedule, cluster) (label_replace(

@@ -755,6 +755,18 @@
       writers: [CompetingZnodes]
       readers: [CompetingZnodes]
       ifLost: Rebuilt from the ages of the resources. A tenant's resource that is younger than the outer one gets `PathTaken`.
+    - name: step-published-at
+      object: Secret `<name>-ca`
+      meaning: When applications got the current step of a CA rotation.
+      writers: [CertificateWriter]
+      readers: [EnsembleCas]
+      ifLost: The 30 days until the next step count from the members' certificate, which can only postpone that step.
+    - name: removed-client-ca
+      object: Secret `<name>-ca`
+      meaning: The client CA that a rotation has removed, until no member trusts it.
+      writers: [EnsembleCas]
+      readers: [EnsembleCas, TlsReader]
+      ifLost: The rotation is reported as complete, although **members can accept old certificates for some minutes**.
 
 - title: Files on the volumes
   kind: FILE

@@ -120,6 +120,38 @@ tests:
               summary: A TLS certificate of ensemble orders/zk expires within three days and has not been renewed
               description: After it expires, clients may fail to connect, or restarted members may fail to rejoin. Run kubectl describe zkc to see which Secret needs a new certificate.
 
+  - name: a CA rotation is announced, takes a step, waits for the members and ends
+    interval: 1m
+    input_series:
+      - {series: 'quorate_cluster_ca_rotation_deadline_timestamp_seconds{namespace="orders",ensemble="zk",cluster="zk",pod="quorate-0"}', values: "_x5 2592000x9 5184000x9 0x9"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ZookeeperCaRotation, exp_alerts: []}
+      - eval_time: 5m
+        alertname: ZookeeperCaRotation
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, cluster: zk}
+            exp_annotations:
+              runbook_url: https://runbooks.example.com/CaRotation.md
+              summary: The CA rotation of ensemble orders/zk has its next step at 1970-01-31 00:00:00 +0000 UTC
+              description: Applications that do not restart between the steps cannot reconnect. Run kubectl zk doctor to see the next step and what to do before it.
+      - eval_time: 20m
+        alertname: ZookeeperCaRotation
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, cluster: zk}
+            exp_annotations:
+              runbook_url: https://runbooks.example.com/CaRotation.md
+              summary: The CA rotation of ensemble orders/zk has its next step at 1970-03-02 00:00:00 +0000 UTC
+              description: Applications that do not restart between the steps cannot reconnect. Run kubectl zk doctor to see the next step and what to do before it.
+      - eval_time: 34m
+        alertname: ZookeeperCaRotation
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, cluster: zk}
+            exp_annotations:
+              runbook_url: https://runbooks.example.com/CaRotation.md
+              summary: The CA rotation of ensemble orders/zk is not complete
+              description: Applications that do not restart between the steps cannot reconnect. Run kubectl zk doctor to see the next step and what to do before it.
+      - {eval_time: 37m, alertname: ZookeeperCaRotation, exp_alerts: []}
+
   - name: a restore check fails from the tenth minute on, and another one passes
     interval: 1m
     input_series:

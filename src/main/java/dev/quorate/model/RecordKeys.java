@@ -102,5 +102,13 @@ public final class RecordKeys {
   /** Accepted spec ConfigMap: the {@link RevisionInputs} by revision. */
   public static final String REVISIONS_JSON = "revisions.json";
 
+  // The CA Secret
+
+  /** When applications got the current step of a CA rotation; empty until then. */
+  public static final String STEP_PUBLISHED_AT = "step-published-at";
+
+  /** The name of the client CA that a rotation has removed; empty once no member trusts it. */
+  public static final String REMOVED_CLIENT_CA = "removed-client-ca";
+
   private RecordKeys() {}
 }

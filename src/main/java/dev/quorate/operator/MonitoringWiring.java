@@ -122,6 +122,7 @@ final class MonitoringWiring {
       recordMetrics(namespace, name, reconcileSummary, meters);
       ensembles.onReconciled(reconcileSummary);
       performance.onReconciled(reconcileSummary);
+      meters.recordCaRotation(namespace, name, reconcileSummary);
       meters.recordProblems(namespace, name, changes.severityByRule());
       changes.elections().forEach(e -> meters.recordElection(namespace, name, e.planned()));
     };

@@ -45,8 +45,13 @@ final class TlsTestClients {
   static Optional<String> write(RunningCluster cluster, String pod) {
     var secret =
         cluster.local().client().secrets().inNamespace("default").withName("zk-client-tls");
-    var certificate = ClientCertificate.ofClients(secret.get().getData());
-    return write(cluster, pod, ServerLine.TLS_CLIENT_PORT, new Login.Anonymous(certificate));
+    return write(cluster, pod, ClientCertificate.ofClients(secret.get().getData()).orElseThrow());
+  }
+
+  /** Like {@link #write(RunningCluster, String)}, with the given certificate. */
+  static Optional<String> write(RunningCluster cluster, String pod, ClientCertificate certificate) {
+    var login = new Login.Anonymous(Optional.of(certificate));
+    return write(cluster, pod, ServerLine.TLS_CLIENT_PORT, login);
   }
 
   /**
@@ -181,7 +186,7 @@ final class TlsTestClients {
   private static Optional<String> write(RunningCluster cluster, String pod, int port, Login login) {
     var server = cluster.liveMembers("zk").addresses().get(pod) + ":" + port;
     try (var session = new MeasuringSession(server, login, Duration.ofSeconds(10))) {
-      return session.connect().or(() -> session.createEphemeral("/written", new byte[1]));
+      return session.connect().or(() -> session.createEphemeral("/written-to-" + pod, new byte[1]));
     }
   }
 }

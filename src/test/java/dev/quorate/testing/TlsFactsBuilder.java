@@ -74,7 +74,7 @@ public final class TlsFactsBuilder {
    * that step.
    */
   public TlsFactsBuilder caFacts(RotationStep rotationStep) {
-    if (rotationStep != RotationStep.SETTLED) {
+    if (rotationStep == RotationStep.INTRODUCED || rotationStep == RotationStep.REPLACED) {
       trustedCas.add("CN=other");
     }
     caFacts =
@@ -83,6 +83,7 @@ public final class TlsFactsBuilder {
                 CURRENT_CA,
                 trustedCas,
                 rotationStep,
+                Optional.empty(),
                 ISSUED_AT,
                 ObservedStates.NOW.plus(Duration.ofDays(2400))));
     return this;

@@ -1322,6 +1322,20 @@ spec:
       for: "3m"
       labels:
         severity: "critical"
+    - alert: "ZookeeperCaRotation"
+      annotations:
+        description: "Applications that do not restart between the steps cannot reconnect.\
+          \ Run kubectl zk doctor to see the next step and what to do before it."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/CaRotation.md"
+        summary: "The CA rotation of ensemble {{ $labels.namespace }}/{{ or $labels.ensemble\
+          \ $labels.cluster }} {{ if gt $value 0.0 }}has its next step at {{ humanizeTimestamp\
+          \ $value }}{{ else }}is not complete{{ end }}"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_ca_rotation_deadline_timestamp_seconds[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)"))
+      labels:
+        severity: "warning"
     - alert: "ZookeeperBackupOverdue"
       annotations:
         description: "Clients are not affected, but a restore would lose all writes\

@@ -115,6 +115,11 @@ final class OverviewDashboard {
             PanelUnit.SECONDS,
             perEnsemble("quorate_cluster_certificate_alert_timestamp_seconds") + " - time()")
         .withColumn(
+            "next CA rotation step in",
+            PanelUnit.SECONDS,
+            "(%s > 0) - time()"
+                .formatted(perEnsemble("quorate_cluster_ca_rotation_deadline_timestamp_seconds")))
+        .withColumn(
             "connections",
             PanelUnit.COUNT,
             "sum by (namespace, ensemble) (max by (namespace, ensemble, member) (quorate_member_connections"

@@ -11,6 +11,7 @@ import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import dev.quorate.ensemble.diagnosis.rule.HeapForecast;
+import dev.quorate.ensemble.state.CaRotation;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import java.time.Instant;
@@ -193,7 +194,9 @@ public record ClusterCheckup(
    * not know.
    */
   public static Optional<String> explainCommand(ProblemStatus problem) {
-    return DiagnosticRules.findByName(problem.rule())
-        .map(rule -> CommandHints.explain(rule.name()));
+    return Optional.ofNullable(problem.rule())
+        .filter(
+            rule -> rule.equals(CaRotation.PROBLEM) || DiagnosticRules.findByName(rule).isPresent())
+        .map(CommandHints::explain);
   }
 }

@@ -2,7 +2,9 @@ package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Timestamps;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,15 +21,23 @@ import java.util.stream.Stream;
 /**
  * The CAs in an ensemble's CA Secret, which issue the certificates of members, the operator and
  * applications. A CA rotation has three steps: trust the next CAs, sign with them, and drop the
- * previous CAs once their certificates are no longer presented.
+ * previous CAs once their certificates are no longer presented. It ends when every member has
+ * loaded the third step.
  *
  * @param current the CAs that sign new certificates
  * @param next the CAs that will sign next and are already trusted
  * @param previous the CAs that signed before and are still trusted
  * @param firstCreatedAt when the ensemble got its first CAs; a rotation keeps this time
+ * @param stepPublishedAt when applications got the current step, from which its grace period counts
+ * @param removedClientCa the name of the dropped client CA, while members may still trust it
  */
 public record EnsembleCas(
-    CaPair current, Optional<CaPair> next, Optional<CaPair> previous, Instant firstCreatedAt) {
+    CaPair current,
+    Optional<CaPair> next,
+    Optional<CaPair> previous,
+    Instant firstCreatedAt,
+    Optional<Instant> stepPublishedAt,
+    Optional<String> removedClientCa) {
   private static final String NEXT_PREFIX = "next-";
   private static final String FORMER_PREFIX = "former-";
   private static final String FIRST_CREATED_AT = "first-created-at";
@@ -39,6 +49,11 @@ public record EnsembleCas(
   private static final Duration MANAGED_CERTIFICATE_VALIDITY = Duration.ofDays(365);
 
   private static final SortedSet<String> NO_HOSTS = Collections.emptySortedSet();
+
+  private EnsembleCas(
+      CaPair current, Optional<CaPair> next, Optional<CaPair> previous, Instant firstCreatedAt) {
+    this(current, next, previous, firstCreatedAt, Optional.empty(), Optional.empty());
+  }
 
   public static EnsembleCas create(Instant now) {
     return new EnsembleCas(CaPair.create(now), Optional.empty(), Optional.empty(), now);
@@ -55,7 +70,14 @@ public record EnsembleCas(
     var oldest = ValidityPeriod.of(previous.orElse(current).members().certificate()).issuedAt();
     try {
       var first = Instant.parse(secretData.getOrDefault(FIRST_CREATED_AT, oldest.toString()));
-      return new EnsembleCas(current, readOptional(secretData, NEXT_PREFIX), previous, first);
+      return new EnsembleCas(
+          current,
+          readOptional(secretData, NEXT_PREFIX),
+          previous,
+          first,
+          Timestamps.parse(secretData.get(RecordKeys.STEP_PUBLISHED_AT)),
+          Optional.ofNullable(secretData.get(RecordKeys.REMOVED_CLIENT_CA))
+              .filter(name -> !name.isEmpty()));
     } catch (DateTimeParseException e) {
       throw new GeneralSecurityException(FIRST_CREATED_AT + " is not a timestamp", e);
     }
@@ -72,6 +94,9 @@ public record EnsembleCas(
   public Map<String, String> toSecretData() {
     var secretData = new TreeMap<>(current.toSecretData(""));
     secretData.put(FIRST_CREATED_AT, firstCreatedAt.toString());
+    // An apply can empty an entry that a restore tool owns, but cannot remove it.
+    secretData.put(RecordKeys.STEP_PUBLISHED_AT, stepPublishedAt.map(Instant::toString).orElse(""));
+    secretData.put(RecordKeys.REMOVED_CLIENT_CA, removedClientCa.orElse(""));
     next.ifPresent(cas -> secretData.putAll(cas.toSecretData(NEXT_PREFIX)));
     previous.ifPresent(cas -> secretData.putAll(cas.toSecretData(FORMER_PREFIX)));
     return secretData;
@@ -79,13 +104,42 @@ public record EnsembleCas(
 
   /** Returns the state after the next step of a CA rotation. The first step creates the new CAs. */
   public EnsembleCas advanceRotation(Instant now) {
+    Optional<CaPair> none = Optional.empty();
+    return switch (step()) {
+      case SETTLED ->
+          new EnsembleCas(current, Optional.of(CaPair.create(now)), none, firstCreatedAt);
+      case INTRODUCED ->
+          new EnsembleCas(next.orElseThrow(), none, Optional.of(current), firstCreatedAt);
+      case REPLACED ->
+          new EnsembleCas(
+              current,
+              none,
+              none,
+              firstCreatedAt,
+              Optional.empty(),
+              previous.map(cas -> CertificateReader.subject(cas.clients().certificate())));
+      case REMOVED -> new EnsembleCas(current, none, none, firstCreatedAt);
+    };
+  }
+
+  /** Whether the current step has a grace period whose start is not recorded yet. */
+  public boolean lacksPublicationTime() {
+    return stepPublishedAt.isEmpty() && (next.isPresent() || previous.isPresent());
+  }
+
+  public EnsembleCas withStepPublishedAt(Instant time) {
+    return new EnsembleCas(
+        current, next, previous, firstCreatedAt, Optional.of(time), removedClientCa);
+  }
+
+  private RotationStep step() {
     if (next.isPresent()) {
-      return new EnsembleCas(next.get(), Optional.empty(), Optional.of(current), firstCreatedAt);
+      return RotationStep.INTRODUCED;
     }
-    return previous.isPresent()
-        ? new EnsembleCas(current, Optional.empty(), Optional.empty(), firstCreatedAt)
-        : new EnsembleCas(
-            current, Optional.of(CaPair.create(now)), Optional.empty(), firstCreatedAt);
+    if (previous.isPresent()) {
+      return RotationStep.REPLACED;
+    }
+    return removedClientCa.isPresent() ? RotationStep.REMOVED : RotationStep.SETTLED;
   }
 
   public CaFacts toFacts() {
@@ -93,9 +147,8 @@ public record EnsembleCas(
         CertificateReader.subject(current.members().certificate()),
         new TreeSet<>(
             trustedCas().map(a -> CertificateReader.subject(a.members().certificate())).toList()),
-        next.isPresent()
-            ? RotationStep.INTRODUCED
-            : previous.isPresent() ? RotationStep.REPLACED : RotationStep.SETTLED,
+        step(),
+        stepPublishedAt,
         firstCreatedAt,
         ValidityPeriod.of(current.members().certificate()).renewalTime());
   }

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.ExternalCertificateCheck;
 import dev.quorate.ensemble.plan.WriteResult;
+import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
@@ -22,6 +23,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -63,10 +65,13 @@ record CertificateWriter(
   }
 
   void createCertificates(Instant now) throws GeneralSecurityException {
-    var signing = loadOrCreateSigningKeys(now);
+    var caSecret =
+        Optional.<HasMetadata>ofNullable(
+            client.resource(CertificateSecrets.caSecret(ensemble, Map.of())).get());
+    var signing = loadOrCreateSigningKeys(caSecret, now);
     var previous = cachedData(ensemble.names().tlsSecret());
     if (!previous.isEmpty() && lacksTrustStore()) {
-      // A new member certificate would restart the grace period of a CA rotation.
+      // A new member certificate would cancel a request for the next step of a CA rotation.
       writeClientSecret(signing, previous.getOrDefault(ResourceKeys.SERVER_CA, ""), now);
       return;
     }
@@ -74,10 +79,11 @@ record CertificateWriter(
     var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
     var hosts = CertificateHostNames.forMembers(ensemble, member.dnsNames());
     var memberEntries = new TreeMap<>(signing.issueForMembers(hosts, now));
+    boolean hasSameCas =
+        memberEntries.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
     if (serverKeys.isPresent()) {
-      boolean hasSameCas =
-          memberEntries.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
-      // The steps of a CA rotation are timed from the member certificate, so a renewal keeps it.
+      // A request for a CA rotation must be newer than the member certificate, so a renewal keeps
+      // it.
       if (serverKeys.get().isRenewalOf(previous)
           && now.isBefore(member.renewalTime())
           && member.dnsNames().equals(hosts)
@@ -88,7 +94,18 @@ record CertificateWriter(
     }
     var serverCas = serverKeys.map(ClientFacingCertificate::additionalCaPem).orElse("");
     writeClientSecret(signing, serverCas, now);
+    if (signing.lacksPublicationTime()) {
+      var since = hasSameCas ? earlierPublicationTime(member, now) : now;
+      replaceCas(
+          caSecret.orElseThrow(),
+          signing.withStepPublishedAt(since.truncatedTo(ChronoUnit.SECONDS)));
+    }
     new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
+  }
+
+  /** Earlier releases recorded no time for a rotation step, and counted from this certificate. */
+  private static Instant earlierPublicationTime(CertificateFacts member, Instant now) {
+    return member.equals(CertificateFacts.UNREADABLE) ? now : member.createdAt();
   }
 
   /** Earlier releases wrote the trust store only if two CAs had the same name. */
@@ -112,13 +129,13 @@ record CertificateWriter(
   }
 
   /**
-   * Reads the CA keys from the API server, because cached keys may no longer be trusted. New keys
-   * are created only if none existed, because running members would not trust a certificate from a
-   * new CA.
+   * Creates new keys only if none existed, because running members would not trust a certificate
+   * from a new CA.
+   *
+   * @param found the CA Secret from the API server, because cached keys may no longer be trusted
    */
-  private EnsembleCas loadOrCreateSigningKeys(Instant now) throws GeneralSecurityException {
-    var secret = CertificateSecrets.caSecret(ensemble, Map.of());
-    var found = Optional.<HasMetadata>ofNullable(client.resource(secret).get());
+  private EnsembleCas loadOrCreateSigningKeys(Optional<HasMetadata> found, Instant now)
+      throws GeneralSecurityException {
     if (found.isPresent()) {
       return LockoutCheck.readCas(
           decodedData(found),
@@ -139,11 +156,14 @@ record CertificateWriter(
    */
   void advanceCaRotation(Instant now) throws GeneralSecurityException {
     var cached = cachedSecret.apply(ensemble.names().caSecret());
-    var next =
-        CertificateSecrets.caSecret(
-            ensemble, EnsembleCas.read(decodedData(cached)).advanceRotation(now).toSecretData());
-    next.getMetadata().setResourceVersion(cached.orElseThrow().getMetadata().getResourceVersion());
-    new ObjectWriter(client).apply(next);
+    var next = EnsembleCas.read(decodedData(cached)).advanceRotation(now);
+    replaceCas(cached.orElseThrow(), next);
+  }
+
+  private void replaceCas(HasMetadata observed, EnsembleCas cas) {
+    var secret = CertificateSecrets.caSecret(ensemble, cas.toSecretData());
+    secret.getMetadata().setResourceVersion(observed.getMetadata().getResourceVersion());
+    new ObjectWriter(client).apply(secret);
   }
 
   /**

@@ -69,24 +69,31 @@ public final class ClusterMeters implements MultiCollector {
       Map<String, Integer> problems,
       Map<String, Boolean> advisories,
       Map<CounterKey, Long> counts,
-      Outage outage) {
+      Outage outage,
+      Optional<SeriesValue> caRotation) {
     static final ClusterValues NONE =
-        new ClusterValues(List.of(), Map.of(), Map.of(), INITIAL_COUNTS, Outage.NONE);
+        new ClusterValues(
+            List.of(), Map.of(), Map.of(), INITIAL_COUNTS, Outage.NONE, Optional.empty());
 
     ClusterValues withObserved(List<SeriesValue> samples) {
-      return new ClusterValues(samples, problems, advisories, counts, outage);
+      return new ClusterValues(samples, problems, advisories, counts, outage, caRotation);
     }
 
     ClusterValues withProblems(Map<String, Integer> rules) {
-      return new ClusterValues(observed, Map.copyOf(rules), advisories, counts, outage);
+      return new ClusterValues(observed, Map.copyOf(rules), advisories, counts, outage, caRotation);
     }
 
     ClusterValues withAdvisories(Map<String, Boolean> newAdvisories) {
-      return new ClusterValues(observed, problems, Map.copyOf(newAdvisories), counts, outage);
+      return new ClusterValues(
+          observed, problems, Map.copyOf(newAdvisories), counts, outage, caRotation);
     }
 
     ClusterValues withOutage(Outage newOutage) {
-      return new ClusterValues(observed, problems, advisories, counts, newOutage);
+      return new ClusterValues(observed, problems, advisories, counts, newOutage, caRotation);
+    }
+
+    ClusterValues withCaRotation(Optional<SeriesValue> deadline) {
+      return new ClusterValues(observed, problems, advisories, counts, outage, deadline);
     }
 
     /** Keeps the blockers, which only a plan can update. */
@@ -107,6 +114,7 @@ public final class ClusterMeters implements MultiCollector {
       outage
           .reason()
           .ifPresent(reason -> samples.add(new SeriesValue(Metric.CLUSTER_OUTAGE, reason, 1)));
+      caRotation.ifPresent(samples::add);
       problems.forEach((rule, n) -> samples.add(new SeriesValue(Metric.CLUSTER_PROBLEM, rule, n)));
       advisories.forEach((id, curable) ->
           samples.add(new SeriesValue(Metric.CLUSTER_ADVISORY, id, curable ? 1 : 0)));
@@ -124,7 +132,7 @@ public final class ClusterMeters implements MultiCollector {
     ClusterValues withIncrement(CounterKey key) {
       var updated = new HashMap<>(counts);
       updated.merge(key, 1L, Long::sum);
-      return new ClusterValues(observed, problems, advisories, updated, outage);
+      return new ClusterValues(observed, problems, advisories, updated, outage, caRotation);
     }
   }
 
@@ -186,6 +194,12 @@ public final class ClusterMeters implements MultiCollector {
   public void recordOutage(
       String namespace, String name, ReconcileSummary summary, StatusMetrics status) {
     update(namespace, name, values -> values.withOutage(values.outage().next(summary, status)));
+  }
+
+  /** Records the next deadline of a CA rotation that is announced or in progress. */
+  public void recordCaRotation(String namespace, String name, ReconcileSummary summary) {
+    var deadline = summary.caRotation().map(ClusterSeries::caRotationDeadline);
+    update(namespace, name, values -> values.withCaRotation(deadline));
   }
 
   /** Counts the disruptive actions that were performed. */

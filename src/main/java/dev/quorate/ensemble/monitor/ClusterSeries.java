@@ -2,6 +2,7 @@ package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.state.CaRotation;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
@@ -11,6 +12,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.runtime.metrics.Metric;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,6 +80,11 @@ final class ClusterSeries {
       load.ifPresent(known -> samples.addAll(loadSamples(pod, known)));
     }
     return List.copyOf(samples);
+  }
+
+  static SeriesValue caRotationDeadline(CaRotation rotation) {
+    long deadline = rotation.deadline().orElse(Instant.EPOCH).getEpochSecond();
+    return SeriesValue.of(Metric.CLUSTER_CA_ROTATION_DEADLINE, (double) deadline);
   }
 
   /** The expiry time of the certificate that expires first. */

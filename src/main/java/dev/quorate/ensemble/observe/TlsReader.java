@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.state.TlsFacts.ClientSecret;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SecretData;
@@ -39,7 +40,8 @@ public final class TlsReader {
     /**
      * Whether the server has loaded the current certificates; false if that cannot be determined.
      *
-     * @param secretData the decoded data of the members' certificate Secret
+     * @param secretData the decoded data of the members' certificate Secret, with the name of a
+     *     client CA that the server must no longer trust
      */
     boolean hasLoadedCertificates(String address, Map<String, String> secretData);
 
@@ -83,9 +85,11 @@ public final class TlsReader {
     }
     var secretData = decodeData(secret);
     var clientData = decodeData(live.get(Secret.class, resourceNames.clientTlsSecret()));
-    var cas =
-        readCas(
-            decodeData(live.get(Secret.class, resourceNames.caSecret())), secretData, clientData);
+    var caData = decodeData(live.get(Secret.class, resourceNames.caSecret()));
+    var cas = readCas(caData, secretData, clientData);
+    var expected = new TreeMap<>(secretData);
+    findDistrustedCa(caData, decodeData(live.get(Secret.class, resourceNames.credentialsSecret())))
+        .ifPresent(name -> expected.put(RecordKeys.REMOVED_CLIENT_CA, name));
     var tlsPods = podsServingTls(pods);
     return new TlsFacts(
         secret.map(
@@ -98,7 +102,7 @@ public final class TlsReader {
         readClientSecret(clientData, secretData),
         secret.map(s -> SecretCheckCache.lastChangedAt(s.getMetadata())).orElse(Instant.MIN),
         secret
-            .map(s -> findOutdatedMembers(resourceNames, s, secretData, cas, tlsPods))
+            .map(s -> findOutdatedMembers(resourceNames, s, expected, cas, tlsPods))
             .orElseGet(TreeSet::new),
         countSessionsAtRisk(resourceNames, desired, tlsPods));
   }
@@ -128,18 +132,27 @@ public final class TlsReader {
     }
   }
 
+  /** Members keep trusting a removed CA that the user lists in {@code spec.tls.trustedCAs}. */
+  private static Optional<String> findDistrustedCa(
+      Map<String, String> caData, Map<String, String> credentials) {
+    return Optional.ofNullable(caData.get(RecordKeys.REMOVED_CLIENT_CA))
+        .filter(name -> !name.isEmpty())
+        .filter(name ->
+            credentials.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(ResourceKeys.CLIENT_CA_PREFIX))
+                .noneMatch(entry -> CertificateReader.subjects(entry.getValue()).contains(name)));
+  }
+
   private static SortedMap<MemberId, PodFacts> podsServingTls(SortedMap<MemberId, PodFacts> pods) {
     var tlsPods = new TreeMap<>(pods);
-    tlsPods
-        .values()
-        .removeIf(pod -> !pod.tls().servesTls() || pod.terminating() || pod.isInTerminalPhase());
+    tlsPods.values().removeIf(pod -> !pod.tls().servesTls() || pod.isInTerminalPhase());
     return tlsPods;
   }
 
   /**
    * A pod that is newer than the Secret's last change is assumed to have the current certificates.
    * During a CA rotation it is checked anyway, because its node may have had a stale copy of the
-   * Secret.
+   * Secret. So is a terminating pod, which can still accept clients.
    */
   private SortedSet<MemberId> findOutdatedMembers(
       ResourceNames resourceNames,
@@ -150,7 +163,10 @@ public final class TlsReader {
     var secretChangedAt = SecretCheckCache.lastChangedAt(secret.getMetadata());
     boolean noRotation = cas.filter(a -> a.step() != RotationStep.SETTLED).isEmpty();
     var podsToCheck = new TreeMap<>(tlsPods);
-    podsToCheck.values().removeIf(pod -> noRotation && pod.createdAt().isAfter(secretChangedAt));
+    podsToCheck
+        .values()
+        .removeIf(
+            pod -> noRotation && (pod.terminating() || pod.createdAt().isAfter(secretChangedAt)));
     var outdated = new TreeSet<>(podsToCheck.keySet());
     outdated.removeAll(
         checkCache
@@ -179,7 +195,7 @@ public final class TlsReader {
       SortedMap<MemberId, PodFacts> tlsPods) {
     var futures = new TreeMap<MemberId, CompletableFuture<Probed<Integer>>>();
     tlsPods.forEach((id, pod) -> {
-      if (isAboutToCloseSessions(desired, pod)) {
+      if (!pod.terminating() && isAboutToCloseSessions(desired, pod)) {
         futures.put(
             id,
             CompletableFuture.supplyAsync(() -> sessionsAtRiskOf(resourceNames, pod), executor));

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.state;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -11,6 +12,7 @@ import java.util.TreeSet;
  * @param signingCa name of the CA that signs new certificates
  * @param trustedCas names of all CAs that members should accept as issuers of member certificates
  * @param step progress of the CA rotation
+ * @param stepPublishedAt when applications got the current step; empty if that is not recorded yet
  * @param createdAt when the ensemble got its first CA
  * @param renewalTime when the next CA rotation is due
  */
@@ -18,6 +20,7 @@ public record CaFacts(
     String signingCa,
     SortedSet<String> trustedCas,
     RotationStep step,
+    Optional<Instant> stepPublishedAt,
     Instant createdAt,
     Instant renewalTime) {
 
@@ -32,6 +35,8 @@ public record CaFacts(
     /** The new CA is trusted but does not sign yet. */
     INTRODUCED,
     /** The new CA signs, and the previous CA is still trusted. */
-    REPLACED
+    REPLACED,
+    /** The previous CA is removed, but members may still trust it. */
+    REMOVED
   }
 }

@@ -82,20 +82,31 @@ public record TlsFacts(
    * When the next step of the CA rotation may be taken. Applications have to be restarted between
    * steps and the operator cannot check that, so they get a grace period.
    *
-   * @param desired the TLS settings, in which the user can request an earlier time; it applies to
-   *     one step only, because members get a new certificate after each step
+   * @param desired the TLS settings, in which the user can request an earlier time
    */
   public Optional<Instant> nextCaRotationStepTime(TlsSettings desired) {
+    return nextCaRotationStepTime(desired.renewCasAt());
+  }
+
+  /** A request applies to one step only, because members get a new certificate after each step. */
+  Optional<Instant> nextCaRotationStepTime(Optional<Instant> requestedAt) {
     if (cas.isEmpty() || memberCertificate.isEmpty()) {
       return Optional.empty();
     }
     var since = memberCertificate.orElseThrow().createdAt();
+    var signing = cas.orElseThrow();
     var defaultTime =
-        cas.orElseThrow().step() == CaFacts.RotationStep.SETTLED
-            ? cas.orElseThrow().renewalTime()
-            : since.plus(CertificateSwitchSchedule.TRUST_GRACE_PERIOD);
+        switch (signing.step()) {
+          case SETTLED -> signing.renewalTime();
+          case INTRODUCED, REPLACED ->
+              signing
+                  .stepPublishedAt()
+                  .orElse(since)
+                  .plus(CertificateSwitchSchedule.TRUST_GRACE_PERIOD);
+          case REMOVED -> Instant.MIN;
+        };
     // Certificates record whole seconds, so a fraction would also request the step after this one.
-    var requested = desired.renewCasAt().orElse(Instant.MAX).truncatedTo(ChronoUnit.SECONDS);
+    var requested = requestedAt.orElse(Instant.MAX).truncatedTo(ChronoUnit.SECONDS);
     return Optional.of(
         requested.isAfter(since) && requested.isBefore(defaultTime) ? requested : defaultTime);
   }

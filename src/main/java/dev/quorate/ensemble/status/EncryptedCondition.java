@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.api.TlsStatus;
-import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.ConditionValue;
@@ -25,8 +24,8 @@ final class EncryptedCondition {
   private EncryptedCondition() {}
 
   static Optional<ConditionValue> evaluate(ConditionInput input) {
-    return evaluateStages(input)
-        .map(value -> value.withMessage(value.message() + caRotationNotice(input)));
+    var notice = CaRotationNotice.find(input).map(found -> "; " + found.nextStep()).orElse("");
+    return evaluateStages(input).map(value -> value.withMessage(value.message() + notice));
   }
 
   private static Optional<ConditionValue> evaluateStages(ConditionInput input) {
@@ -99,25 +98,6 @@ final class EncryptedCondition {
         : ConditionValue.ofTrue(
             Reason.AS_EXPECTED,
             "traffic between members uses TLS only; clients must use TLS with a client certificate (mTLS)");
-  }
-
-  /** Describes the next step of a CA rotation and what applications must do before it. */
-  private static String caRotationNotice(ConditionInput input) {
-    var tls = input.state().tls();
-    var rotating = tls.cas().filter(authorities -> authorities.step() != RotationStep.SETTLED);
-    var settings = input.effectiveEnsemble().flatMap(Ensemble::tls);
-    var due = rotating.flatMap(_ -> settings.flatMap(tls::nextCaRotationStepTime));
-    if (due.isEmpty()) {
-      return "";
-    }
-    String nextStep =
-        rotating.get().step() == RotationStep.INTRODUCED
-            ? "; CA rotation: the new CA starts signing certificates"
-            : "; CA rotation: trust in the old CA ends";
-    return due.get().isAfter(input.state().now())
-        ? "%s at %s, so restart your applications before then"
-            .formatted(nextStep, Timestamps.format(due.get()))
-        : nextStep + " as soon as every member is ready for that step";
   }
 
   /**

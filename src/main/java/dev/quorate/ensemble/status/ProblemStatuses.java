@@ -34,6 +34,12 @@ final class ProblemStatuses {
     return Stream.concat(current.stream(), kept).limit(Diagnosis.MAX_PROBLEMS).toList();
   }
 
+  /** Adds a problem at the end, in place of the last one if the list is full. */
+  static List<ProblemStatus> append(List<ProblemStatus> problems, ProblemStatus last) {
+    return Stream.concat(problems.stream().limit(Diagnosis.MAX_PROBLEMS - 1), Stream.of(last))
+        .toList();
+  }
+
   private static ProblemStatus toStatus(
       Problem problem, StatusView before, String runbookLocation) {
     String member = problem.member().orElse(null);

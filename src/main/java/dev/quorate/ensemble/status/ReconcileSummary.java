@@ -3,6 +3,7 @@ package dev.quorate.ensemble.status;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.state.CaRotation;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.model.NewHistoryRequest;
@@ -29,6 +30,14 @@ public sealed interface ReconcileSummary {
    */
   default ReconcileSummary effective() {
     return this;
+  }
+
+  /** Returns the rotation of the operator's CAs that is announced or in progress. */
+  default Optional<CaRotation> caRotation() {
+    return effective() instanceof Planned planned
+            && planned.validated().ensemble().tls().isPresent()
+        ? CaRotation.find(state(), planned.validated().ensemble().tls().orElseThrow())
+        : CaRotation.find(state());
   }
 
   /**

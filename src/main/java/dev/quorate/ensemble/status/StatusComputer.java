@@ -67,10 +67,7 @@ public final class StatusComputer {
     var before = StatusView.of(previous);
     var formed = formedStatus(before, summary, now);
     var input = ConditionInput.of(summary, formed.isPresent());
-    var problems =
-        input.isStopped()
-            ? List.<ProblemStatus>of()
-            : ProblemStatuses.of(diagnosisResult, before, runbookLocation);
+    var problems = problems(input, diagnosisResult, before);
     var diagnosis =
         input.isStopped()
             ? DiagnosisCondition.STOPPED
@@ -121,6 +118,17 @@ public final class StatusComputer {
   public ZookeeperClusterStatus compute(
       ZookeeperClusterStatus previous, long generation, ReconcileSummary summary, Instant now) {
     return compute(previous, generation, summary, DiagnosisResult.NONE, now);
+  }
+
+  private List<ProblemStatus> problems(
+      ConditionInput input, DiagnosisResult diagnosisResult, StatusView before) {
+    var diagnosed =
+        input.isStopped()
+            ? List.<ProblemStatus>of()
+            : ProblemStatuses.of(diagnosisResult, before, runbookLocation);
+    return CaRotationNotice.find(input)
+        .map(notice -> ProblemStatuses.append(diagnosed, notice.toProblem(before, runbookLocation)))
+        .orElse(diagnosed);
   }
 
   /**

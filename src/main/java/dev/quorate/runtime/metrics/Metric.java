@@ -128,6 +128,12 @@ public enum Metric {
       "Time from which a TLS certificate in use is about to expire, as a Unix timestamp: three days"
           + " before its expiry, or when its renewal is due if that is later.",
       Scope.CLUSTER),
+  CLUSTER_CA_ROTATION_DEADLINE(
+      Type.GAUGE,
+      "quorate_cluster_ca_rotation_deadline_timestamp_seconds",
+      "Time of the next step of a CA rotation, as a Unix timestamp; 0 while no step is scheduled."
+          + " Present from 30 days before the automatic rotation until a rotation ends.",
+      Scope.CLUSTER),
   CLUSTER_BLOCKED(
       Type.GAUGE,
       "quorate_cluster_blocked",

@@ -134,7 +134,8 @@ class EnsembleCasTest {
       members = nextMembers;
       clients = nextClients;
     }
-    assertThat(step.toFacts().step()).isEqualTo(RotationStep.SETTLED);
+    assertThat(step.toFacts().step()).isEqualTo(RotationStep.REMOVED);
+    assertThat(step.advanceRotation(now).toFacts().step()).isEqualTo(RotationStep.SETTLED);
     assertThat(step.toFacts().trustedCas()).hasSize(1).isNotEqualTo(cas.toFacts().trustedCas());
   }
 

@@ -28,6 +28,7 @@ class RunbooksTest {
   /** The runbooks of alerts that have no diagnostic rule. */
   private static final Set<String> HAND_WRITTEN =
       Set.of(
+          "CaRotation.md",
           "QuorateControllerDown.md",
           "QuorateDown.md",
           "QuorateNamespaceMissing.md",

@@ -60,7 +60,9 @@ class CaRotationCrashTest extends ApiServerTestBase {
 
     assertThat(trustedByMembers()).containsOnly(cas().toFacts().signingCa()).doesNotContain(oldCa);
     assertThat(trustedBy(secret("zk-client-tls"), ResourceKeys.MEMBERS_CA)).doesNotContain(oldCa);
-    assertThat(interruptedActions).as("one crash between the Secrets in each step").isEqualTo(3);
+    assertThat(interruptedActions)
+        .as("two crashes in each step with a grace period, one in the last")
+        .isEqualTo(5);
   }
 
   /** Returns whether the plan had something to write. */

@@ -159,7 +159,7 @@ class CertificateChangesTest extends ApiServerTestBase {
     assertThat(secret(name).get("ca.pem")).isEqualTo(secret("zk-ca").get("ca.pem"));
   }
 
-  /** The steps of a CA rotation, and requests for them, are timed from the member certificate. */
+  /** A request for a step of a CA rotation must be newer than the member certificate. */
   @Test
   void renewalsDoNotPostponeACaRotation() throws Exception {
     provide(company.issueSecret(hosts));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.certificate.CertificateReader;
+import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.observe.TlsObservations;
 import dev.quorate.ensemble.plan.Action;
@@ -13,6 +14,7 @@ import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import dev.quorate.model.TlsSettings;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +84,63 @@ class CertificateLifecycleTest extends ApiServerTestBase {
     requestStepAfter(Duration.ofMillis(60_200));
     assertThat(TlsObservations.read(ensemble, client, now).cas().orElseThrow().step())
         .isEqualTo(RotationStep.INTRODUCED);
+  }
+
+  @Test
+  void rewriteOfTheMembersSecretKeepsTheDeadlineOfEachRotationStep() throws Exception {
+    provide(issue(company));
+    requestStepAfter(Duration.ofMinutes(10));
+    for (var step : List.of(RotationStep.INTRODUCED, RotationStep.REPLACED)) {
+      passDays(29);
+      client.secrets().withName("zk-tls").delete();
+      reconcile();
+      assertThat(rotationStep()).isEqualTo(step);
+      passDays(1);
+      assertThat(rotationStep()).isNotEqualTo(step);
+    }
+    assertThat(rotationStep()).isEqualTo(RotationStep.SETTLED);
+  }
+
+  @Test
+  void rotationThatAnEarlierReleaseBeganKeepsItsDeadline() throws Exception {
+    provide(issue(company));
+    requestStepAfter(Duration.ofMinutes(10));
+    var records = List.of(RecordKeys.STEP_PUBLISHED_AT, RecordKeys.REMOVED_CLIENT_CA);
+    client.secrets().withName("zk-ca").accept(cas -> records.forEach(cas.getData()::remove));
+    passDays(29);
+    var members = secret("zk-tls");
+    provide(issue(new ExternalCa("EC")));
+    assertThat(secret("zk-tls").get(ResourceKeys.MEMBER_PEM))
+        .isNotEqualTo(members.get(ResourceKeys.MEMBER_PEM));
+    assertThat(rotationStep()).isEqualTo(RotationStep.INTRODUCED);
+    passDays(1);
+    assertThat(rotationStep()).isEqualTo(RotationStep.REPLACED);
+  }
+
+  /** The operator may stop between its writes, and applications must still get 30 days. */
+  @Test
+  void gracePeriodStartsWhenApplicationsGetTheStep() throws Exception {
+    provide(issue(company));
+    store("zk-ca", EnsembleCas.read(secret("zk-ca")).advanceRotation(inDays(1)).toSecretData());
+    passDays(40);
+    passDays(29);
+    assertThat(rotationStep()).isEqualTo(RotationStep.INTRODUCED);
+  }
+
+  @Test
+  void restoredCaSecretFromTheEndOfARotationIsCompletedAgain() throws Exception {
+    provide(issue(company));
+    rotateOperatorCa();
+    var backup = new TreeMap<>(secret("zk-ca"));
+    backup.put(RecordKeys.REMOVED_CLIENT_CA, "CN=old");
+    client.secrets().withName("zk-ca").delete();
+    store("zk-ca", backup);
+    reconcile();
+    assertThat(rotationStep()).isEqualTo(RotationStep.SETTLED);
+  }
+
+  private RotationStep rotationStep() {
+    return TlsObservations.read(ensemble, client, now).cas().orElseThrow().step();
   }
 
   /** The CA issuer of cert-manager signs certificates that outlive their CA. */
@@ -202,7 +262,7 @@ class CertificateLifecycleTest extends ApiServerTestBase {
     assertThat(CertificateReader.read(presented()).dnsNames()).contains("zk.example.com");
   }
 
-  /** A new member certificate would restart the grace period of a CA rotation. */
+  /** A new member certificate would cancel a request for the next step of a CA rotation. */
   @Test
   void trustStoreIsAddedToTheSecretOfAnEarlierReleaseWithoutReissuingAnything() throws Exception {
     provide(issue(company));

@@ -389,6 +389,17 @@ class CertificatesTest {
   }
 
   @Test
+  void rotationEndsOnlyWhenEveryMemberHasConfirmedTheRemoval() {
+    var removed = TlsFactsBuilder.of(OPERATOR_CA).issuedAt(NOW).caFacts(RotationStep.REMOVED);
+    assertThat(rotationAdvances(OPERATOR_CA, removed)).isTrue();
+    assertThat(advancesCaRotation(steps.plan(OPERATOR_CA, members(removed).podMissing(3))))
+        .isFalse();
+    assertThat(advancesCaRotation(steps.plan(OPERATOR_CA, members(removed).unreachable(3))))
+        .isFalse();
+    assertThat(rotationAdvances(OPERATOR_CA, removed.outdated(2))).isFalse();
+  }
+
+  @Test
   void certificatesAreIssuedBeforeTheNextRotationStep() {
     var plan =
         steps.plan(
