@@ -32,7 +32,9 @@ final class CompatibilityCheck {
     try {
       check.checkWithDependencies(GuardedMain.class);
       check.checkOverloads(GuardedDatabase.class);
-    } catch (IOException | ClassNotFoundException | LinkageError e) {
+      // The constant pool does not show what reflection uses.
+      ConnectionLimits.maxCnxnsField();
+    } catch (IOException | ReflectiveOperationException | LinkageError e) {
       check.problems.add(e.toString());
     }
     return check.problems;

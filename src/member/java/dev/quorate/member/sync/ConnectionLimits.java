@@ -91,12 +91,22 @@ final class ConnectionLimits {
     }
   }
 
-  /** ZooKeeper has no setter, but reads the field for every new connection. */
+  /**
+   * ZooKeeper has no setter, but reads the field for every new connection. {@link
+   * CompatibilityCheck} calls this at startup.
+   */
+  static Field maxCnxnsField() throws NoSuchFieldException {
+    Field field = ServerCnxnFactory.class.getDeclaredField("maxCnxns");
+    if (field.getType() != int.class) {
+      throw new NoSuchFieldException("int maxCnxns");
+    }
+    field.setAccessible(true);
+    return field;
+  }
+
   private void setMaxCnxns(int total) {
     try {
-      Field field = ServerCnxnFactory.class.getDeclaredField("maxCnxns");
-      field.setAccessible(true);
-      field.setInt(factory, total);
+      maxCnxnsField().setInt(factory, total);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this ZooKeeper version cannot change maxCnxns", e);
     }

@@ -63,6 +63,7 @@ class SyncGuardCheckIT {
         renamed("an overridden method", "getProposalsFromTxnLog"),
         renamed("a method that only a recovery calls", "isCloseSessionTxnEnabled"),
         renamed("a field that only a TRUNC sync uses", "committedLog"),
+        renamed("a field that only reflection uses", "maxCnxns"),
         argumentSet(
             "an overload could bypass the guard",
             ChangedRelease.addMethod("ZKDatabase", "truncateLog"),
