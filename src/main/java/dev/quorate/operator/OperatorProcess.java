@@ -203,7 +203,10 @@ public final class OperatorProcess implements AutoCloseable {
       if (closed) {
         return;
       }
-      namespaces.monitor(config.loop().resync(), this::exitAfterNamespacesChanged);
+      namespaces.monitor(
+          config.loop().resync(),
+          () -> loop.notReadyReason().isEmpty(),
+          this::exitAfterNamespacesChanged);
       if (config.lease().enabled()) {
         // A replica that cannot watch would keep the Lease from one that can.
         loop.whenSynced(this::startLeaderElection);

@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +45,8 @@ final class WatchedNamespaces implements AutoCloseable {
   WatchedNamespaces(KubernetesClient client, Set<String> configured) {
     this.client = client;
     this.configured = Set.copyOf(configured);
-    readable = findReadable().orElse(this.configured);
+    readable = this.configured;
+    readable = findReadable(_ -> true);
     selected = readable.isEmpty() ? this.configured : readable;
     configured.stream().filter(this::isMissing).sorted().forEach(WatchedNamespaces::logMissing);
   }
@@ -61,13 +64,14 @@ final class WatchedNamespaces implements AutoCloseable {
   /**
    * Repeats the check periodically.
    *
+   * @param isWatching whether all informers are connected
    * @param onChanged receives the reason why the operator must restart
    */
-  void monitor(Duration interval, Consumer<String> onChanged) {
+  void monitor(Duration interval, BooleanSupplier isWatching, Consumer<String> onChanged) {
     if (!configured.isEmpty()) {
       var _ =
           checker.scheduleWithFixedDelay(
-              () -> check().ifPresent(onChanged),
+              () -> check(isWatching.getAsBoolean()).ifPresent(onChanged),
               interval.toMillis(),
               interval.toMillis(),
               TimeUnit.MILLISECONDS);
@@ -77,29 +81,36 @@ final class WatchedNamespaces implements AutoCloseable {
   /**
    * Returns why the selection is outdated. Two consecutive checks must agree, because tools apply
    * the Roles of several namespaces one after the other.
+   *
+   * @param isWatching if true, the selected namespaces need no request; an informer that has lost
+   *     its permission fails when it next relists
    */
-  Optional<String> check() {
+  Optional<String> check(boolean isWatching) {
     var previous = readable;
-    var current = findReadable();
-    current.ifPresent(found -> readable = found);
-    return current
+    readable = findReadable(name -> !isWatching || isMissing(name) || !selected.contains(name));
+    return Optional.of(readable)
         .filter(found -> found.equals(previous) && !found.isEmpty() && !found.equals(selected))
         .map(found ->
             "the operator restarts to watch the namespaces that it can now read, %s, instead of %s"
                 .formatted(new TreeSet<>(found), new TreeSet<>(selected)));
   }
 
-  /** Returns empty if the API server gave no answer for one of the namespaces. */
-  private Optional<Set<String>> findReadable() {
-    try {
-      return Optional.of(
-          configured.stream().filter(this::isReadable).collect(Collectors.toUnmodifiableSet()));
-    } catch (KubernetesClientException e) {
-      LOG.debug("cannot check the permissions in the watched namespaces: {}", e.getMessage());
-      return Optional.empty();
+  /** The requests run in parallel, so that an unreachable API server costs only one timeout. */
+  private Set<String> findReadable(Predicate<String> needsRequest) {
+    Set<String> found = ConcurrentHashMap.newKeySet();
+    try (var requests = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (var namespace : configured) {
+        requests.execute(() -> {
+          if (!needsRequest.test(namespace) || isReadable(namespace)) {
+            found.add(namespace);
+          }
+        });
+      }
     }
+    return Set.copyOf(found);
   }
 
+  /** Repeats the last answer for this namespace if the API server gives none. */
   private boolean isReadable(String namespace) {
     try {
       client
@@ -108,10 +119,8 @@ final class WatchedNamespaces implements AutoCloseable {
           .list(new ListOptionsBuilder().withLimit(1L).build());
       return true;
     } catch (KubernetesClientException e) {
-      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-        throw e;
-      }
-      return false;
+      LOG.debug("cannot list in the watched namespace {}: {}", namespace, e.getMessage());
+      return e.getCode() != HttpURLConnection.HTTP_FORBIDDEN && !isMissing(namespace);
     }
   }
 

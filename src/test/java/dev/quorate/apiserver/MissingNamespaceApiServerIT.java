@@ -1,8 +1,10 @@
 package dev.quorate.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.model.SaslLogin;
+import dev.quorate.runtime.client.WatchSettings;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.OperatorJvm;
@@ -74,6 +76,21 @@ class MissingNamespaceApiServerIT {
 
     zk.await(() -> assertThat(saslLogins()).containsOnly("new.team-b"));
     assertThat(missingNamespaces(complete)).isEmpty();
+  }
+
+  /** An open watch outlives its permission, so the operator notices the loss when it relists. */
+  @Test
+  void runningOperatorRestartsAfterLosingANamespace() throws InterruptedException {
+    zk.apply(1, "");
+    var operator = startOperator();
+    zk.await("a Service", () -> cluster.tryKubectl("get", "service/zk-client").exitCode() == 0);
+
+    cluster.kubectl("delete", "namespace", TEAM);
+
+    await()
+        .atMost(WatchSettings.DEFAULT.clusterRelistInterval().plusMinutes(1))
+        .until(() -> !operator.isAlive());
+    assertThat(Eventually.awaitExitCode(operator)).isEqualTo(5);
   }
 
   private OperatorJvm startOperator() {

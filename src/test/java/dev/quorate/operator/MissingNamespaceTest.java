@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Tests which namespaces the operator watches while it may not read some of them. */
 class MissingNamespaceTest extends OperatorTestBase {
   private static final Set<String> CONFIGURED = Set.of("one", "two");
+  private static final boolean WATCHING = true;
+  private static final boolean NOT_WATCHING = false;
 
   @BeforeEach
   void installCrd() {
@@ -23,12 +25,12 @@ class MissingNamespaceTest extends OperatorTestBase {
     try (var namespaces = new WatchedNamespaces(client, CONFIGURED)) {
       assertThat(namespaces.selected()).containsExactly("one");
       assertThat(CONFIGURED).filteredOn(namespaces::isMissing).containsExactly("two");
-      assertThat(namespaces.check()).isEmpty();
+      assertThat(namespaces.check(WATCHING)).isEmpty();
 
       denial.close();
 
-      assertThat(namespaces.check()).as("one check is not enough").isEmpty();
-      assertThat(namespaces.check().orElseThrow()).endsWith("[one, two], instead of [one]");
+      assertThat(namespaces.check(WATCHING)).as("one check is not enough").isEmpty();
+      assertThat(namespaces.check(WATCHING).orElseThrow()).endsWith("[one, two], instead of [one]");
     }
   }
 
@@ -37,8 +39,9 @@ class MissingNamespaceTest extends OperatorTestBase {
     try (var namespaces = new WatchedNamespaces(client, CONFIGURED)) {
       reject("two", 403);
 
-      assertThat(namespaces.check()).isEmpty();
-      assertThat(namespaces.check().orElseThrow()).endsWith("[one], instead of [one, two]");
+      assertThat(namespaces.check(NOT_WATCHING)).isEmpty();
+      assertThat(namespaces.check(NOT_WATCHING).orElseThrow())
+          .endsWith("[one], instead of [one, two]");
     }
   }
 
@@ -50,12 +53,12 @@ class MissingNamespaceTest extends OperatorTestBase {
     try (var namespaces = new WatchedNamespaces(client, CONFIGURED)) {
       assertThat(namespaces.selected()).isEqualTo(CONFIGURED);
       assertThat(CONFIGURED).allMatch(namespaces::isMissing);
-      assertThat(namespaces.check()).isEmpty();
+      assertThat(namespaces.check(NOT_WATCHING)).isEmpty();
 
       denial.close();
 
-      assertThat(namespaces.check()).isEmpty();
-      assertThat(namespaces.check()).isPresent();
+      assertThat(namespaces.check(NOT_WATCHING)).isEmpty();
+      assertThat(namespaces.check(NOT_WATCHING)).isPresent();
     }
   }
 
@@ -64,9 +67,37 @@ class MissingNamespaceTest extends OperatorTestBase {
     reject("two", 401);
     try (var namespaces = new WatchedNamespaces(client, CONFIGURED)) {
       assertThat(namespaces.selected()).isEqualTo(CONFIGURED);
-      assertThat(namespaces.check()).isEmpty();
-      assertThat(namespaces.check()).isEmpty();
+      assertThat(namespaces.check(NOT_WATCHING)).isEmpty();
+      assertThat(namespaces.check(NOT_WATCHING)).isEmpty();
       assertThat(CONFIGURED).noneMatch(namespaces::isMissing);
+    }
+  }
+
+  @Test
+  void onlyMissingNamespacesArePolledWhileTheInformersWatch() {
+    reject("two", 403);
+    try (var namespaces = new WatchedNamespaces(client, CONFIGURED)) {
+      server.requestLog().clear();
+
+      assertThat(namespaces.check(WATCHING)).isEmpty();
+
+      assertThat(server.requestLog().entries(_ -> true))
+          .map(entry -> entry.request().namespace())
+          .containsOnly("two");
+    }
+  }
+
+  @Test
+  void errorInOneNamespaceKeepsTheAnswersOfTheOthers() {
+    reject("one", 401);
+    var denial = reject("two", 403);
+    try (var namespaces = new WatchedNamespaces(client, CONFIGURED)) {
+      assertThat(namespaces.selected()).containsExactly("one");
+
+      denial.close();
+
+      assertThat(namespaces.check(NOT_WATCHING)).isEmpty();
+      assertThat(namespaces.check(NOT_WATCHING)).isPresent();
     }
   }
 
