@@ -22,7 +22,7 @@ if %_found% LSS 25 goto unsupported_java
 rem These commands load the whole data tree. Options may precede them.
 set "_memory=-Xmx192m -XX:NewRatio=1"
 :next_argument
-for %%c in (backup restore recover import) do if "%~1"=="%%c" set "_memory=-XX:MaxRAMPercentage=60"
+for %%c in (backup restore recover import deleteall) do if "%~1"=="%%c" set "_memory=-XX:MaxRAMPercentage=60"
 rem The arguments of shell may contain quotes, which would break these comparisons.
 if "%~1"=="shell" goto start
 shift /1

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +70,7 @@ class LauncherTest {
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", jdk.toString());
     builder.environment().put("LC_ALL", "C");
-    builder.environment().put("XDG_CACHE_HOME", "/dev/null");
+    builder.environment().put("QUORATE_CLI_CACHE", "off");
     var process = builder.start();
     var outputLines =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
@@ -130,6 +131,19 @@ class LauncherTest {
             .filter(option -> option.startsWith("-") && !option.startsWith("-Dquorate."))
             .toList();
     assertThat(Files.readString(SCRIPTS.resolve("quorate.cmd"))).contains(options);
+  }
+
+  @Test
+  void windowsLauncherGivesTheLargeHeapToTheSameCommands() throws Exception {
+    assertThat(commandsIn("quorate.cmd", "for %%c in \\((.*)\\) do .*MaxRAMPercentage"))
+        .contains("backup")
+        .isEqualTo(commandsIn("quorate", " +(.*)\\) memory=-XX:MaxRAMPercentage"));
+  }
+
+  private static List<String> commandsIn(String script, String pattern) throws IOException {
+    var line = Pattern.compile(pattern).matcher(Files.readString(SCRIPTS.resolve(script)));
+    assertThat(line.find()).as("%s has a list of commands", script).isTrue();
+    return List.of(line.group(1).split("[ |]+", -1));
   }
 
   /** Java prints such lines for JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and deprecated options. */
