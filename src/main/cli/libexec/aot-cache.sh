@@ -45,13 +45,7 @@ isolated_java() {
 }
 
 # Fills the current folder. The file cli.aot appears last, when the cache is complete and has worked once.
-# The argument is the process ID of the user's command.
-create_cache() {
-  # The user's command goes first, unless it runs for long.
-  seconds=0
-  while [ $((seconds += 1)) -le 30 ] && kill -0 "$1" 2>/dev/null; do
-    sleep 1
-  done
+train() {
   # Cached adapters would crash on a different CPU, as with a shared home directory (JDK-8388703).
   isolated "$java_home/bin/keytool" -genkeypair -keystore $$.p12 -storepass training -alias training \
     -keyalg RSA -keysize 2048 -dname CN=training -ext san=ip:127.0.0.1 &&
@@ -60,6 +54,19 @@ create_cache() {
     isolated_java -XX:AOTMode=on -XX:AOTCache=$$.aot dev.quorate.cli.Main generate-completion >$$.sh &&
     [ "$(cache_key)" = "$key" ] && sync ./* && mv -f $$.sh completion.sh && mv -f $$.aot cli.aot
   rm -f $$.p12 $$.conf $$.aot $$.sh
+}
+
+# The argument is the process ID of the user's command, which may need most of the memory until it exits.
+create_cache() {
+  while kill -0 "$1"; do
+    sleep 1
+  done
+  # The new folder is the lock.
+  mkdir "$key" || return
+  # Keeps the newest three, for users who switch between installations.
+  # shellcheck disable=SC2012
+  ls -dt [0-9]* | sed '/[^0-9]/d' | sed 1,3d | xargs rm -rf
+  cd "$key" && train >log 2>&1
 }
 
 # Runs create_cache without the descriptors above 9, which only Bash can close. With -p, Bash reads no BASH_ENV.
@@ -74,17 +81,13 @@ create_cache_in_bash() {
     create_cache "$1"' "$home/bin/quorate" "$1"
 }
 
-# The new folder is the lock. If an attempt has failed or was killed, the next one follows an hour later.
+# If an attempt has failed or was killed, the next one follows an hour later.
 start_creation() {
   find "$key" -prune -mmin +60 -exec rm -rf {} +
-  mkdir "$key" || return
-  # Keeps the newest three, for users who switch between installations.
-  # shellcheck disable=SC2012
-  ls -dt [0-9]* | sed '/[^0-9]/d' | sed 1,3d | xargs rm -rf
-  cd "$key" || return
+  [ ! -e "$key" ] || return
   # This job would keep an inherited pipe open, or an inherited lock held.
   (
-    exec </dev/null >log 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+    exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
     trap '' HUP
     if command -v bash >/dev/null; then
       create_cache_in_bash $$
@@ -99,6 +102,7 @@ find_cache() {
   set +e
   exec 2>/dev/null
   umask 077
+  [ "${QUORATE_CLI_CACHE:-}" != off ] || return
   # With some of these options, the JVM would reject the cache and exit.
   case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
     *-XX:* | *-Xshare* | *@*) return ;;
@@ -110,7 +114,7 @@ find_cache() {
   esac
   if [ -e "$key/cli.aot" ]; then
     is_private "$key" "$key"/* && printf '%s\n' "$PWD/$key"
-  else
+  elif [ -z "${CI:-}" ]; then # A CI job usually loses its home directory, and would train every time.
     start_creation
   fi
 }

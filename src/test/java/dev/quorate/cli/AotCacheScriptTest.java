@@ -36,6 +36,7 @@ class AotCacheScriptTest {
           while [ -e "$jdk/hold" ]; do sleep 0.1; done
           [ ! -e "$jdk/fail" ] ;;
         *AOTMode=create*) for option; do case $option in -XX:AOTCache=*) : >"${option#*=}" ;; esac; done ;;
+        *"Main backup") while [ -e "$jdk/hold" ]; do /bin/sleep 0.1; done ;;
         *) echo "$@" ;;
       esac
       """;
@@ -114,6 +115,45 @@ class AotCacheScriptTest {
 
     assertThat(cli.awaitCaches()).hasSize(1);
     assertThat(calls()).hasSize(1);
+  }
+
+  @Test
+  void trainingWaitsForTheEndOfALongCommand() throws IOException {
+    var seconds = Files.createFile(folder.resolve("seconds"));
+    writeScript(folder.resolve("path/sleep"), "echo >>'%s'; /bin/sleep 0.01".formatted(seconds));
+    Files.createFile(jdk.resolve("hold"));
+    var command = cli.start("backup");
+
+    await().until(() -> Files.size(seconds) > 60 || !calls().isEmpty());
+    assertThat(calls()).isEmpty();
+
+    Files.delete(jdk.resolve("hold"));
+    assertThat(InstalledCli.outputOf(command)).isEqualTo("exit 0\n");
+    assertThat(cli.awaitCaches()).hasSize(1);
+  }
+
+  @Test
+  void ciJobUsesACacheButCreatesNone() throws IOException {
+    cli.environment.put("CI", "true");
+    assertRunsWithoutCache();
+    assertThat(cli.awaitCaches()).isEmpty();
+
+    cli.environment.remove("CI");
+    createCache();
+    cli.environment.put("CI", "true");
+    assertThat(cli.run("status")).contains("-XX:AOTCache=");
+  }
+
+  @Test
+  void offSwitchPreventsCreationAndUse() throws IOException {
+    cli.environment.put("QUORATE_CLI_CACHE", "off");
+    assertRunsWithoutCache();
+    assertThat(cli.userHome).isEmptyDirectory();
+
+    cli.environment.remove("QUORATE_CLI_CACHE");
+    createCache();
+    cli.environment.put("QUORATE_CLI_CACHE", "off");
+    assertRunsWithoutCache();
   }
 
   @Test

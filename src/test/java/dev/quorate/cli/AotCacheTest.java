@@ -62,11 +62,11 @@ class AotCacheTest {
 
   @Test
   void cacheProvidesTheClassesAndNeverChangesTheOutput() throws IOException {
-    cli.environment.put("XDG_CACHE_HOME", "/dev/null");
+    cli.environment.put("QUORATE_CLI_CACHE", "off");
     var expected = runCommands();
     var help = expected.getLast();
     assertThat(help).startsWith("Usage: quorate").endsWith("exit 0\n");
-    cli.environment.remove("XDG_CACHE_HOME");
+    cli.environment.remove("QUORATE_CLI_CACHE");
 
     assertThat(cli.run("doctor --help")).isEqualTo(help);
     assertThat(cli.awaitCaches()).hasSize(1);

@@ -80,6 +80,7 @@ final class CliBench implements Benchmark {
     var builder = new ProcessBuilder(words).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("XDG_CACHE_HOME", cacheHome.toString());
+    builder.environment().remove("CI"); // The CLI would create no cache.
     long start = System.nanoTime();
     var process = builder.start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
