@@ -31,6 +31,12 @@ class ManualFormatterTest {
   }
 
   @Test
+  void commentsAreLeftOut() {
+    assertThat(format("# Title", "<!-- Generated -->", "", "Text."))
+        .containsExactly("# Title", "", "Text.");
+  }
+
+  @Test
   void fencedCodeIsIndentedAndOtherwiseUnchanged() {
     assertThat(
             format(

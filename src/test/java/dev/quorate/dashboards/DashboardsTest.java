@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.testing.GeneratedBlock;
+import dev.quorate.testing.GeneratedMark;
 import dev.quorate.testing.GoldenFile;
 import dev.quorate.zookeeper.MetricNames;
 import java.io.IOException;
@@ -49,6 +50,9 @@ class DashboardsTest {
     dashboards().forEach(d -> expected.put(d.fileName(), d.toJsonText()));
     if (Boolean.getBoolean("quorate.refresh")) {
       write(expected);
+    }
+    for (String file : expected.keySet()) {
+      GeneratedMark.assertPresent(Dashboards.FOLDER.resolve(file));
     }
     assertThat(committedFiles())
         .as("%s is stale; run: %s", Dashboards.FOLDER, GoldenFile.refreshCommand(getClass()))

@@ -25,6 +25,10 @@ public record GoldenFile(Path file) {
     assertThat(Files.exists(file) ? Files.readString(file) : "")
         .as("%s is stale; run: %s", file, refreshCommand(test))
         .isEqualTo(content);
+    // A reviewer must see the changes of expected test output.
+    if (!file.startsWith("src/test")) {
+      GeneratedMark.assertPresent(file);
+    }
   }
 
   /** Returns the command that makes the given test rewrite its files. */

@@ -48,9 +48,13 @@ public final class ManualFormatter {
   /** Formats a Markdown page. */
   public static List<String> format(List<String> markdown) {
     var manualFormatter = new ManualFormatter();
-    markdown.forEach(manualFormatter::addLine);
+    markdown.stream().filter(line -> !isComment(line)).forEach(manualFormatter::addLine);
     manualFormatter.flushParagraph();
     return manualFormatter.textPage.toLines();
+  }
+
+  private static boolean isComment(String line) {
+    return line.startsWith("<!--") && line.endsWith("-->");
   }
 
   private void addLine(String line) {

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.diagnosis.rule.ProblemArea;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.GeneratedBlock;
+import dev.quorate.testing.GeneratedMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,18 @@ class RunbooksTest {
             "docs/runbooks is stale; run: ./mvnw -q test -Dtest=%s -Dquorate.refresh=true -Dcheckstyle.skip",
             getClass().getSimpleName())
         .isEqualTo(expected);
+  }
+
+  @Test
+  void onlyGeneratedPagesAreMarked() throws Exception {
+    for (var page : generatedPages().entrySet()) {
+      GeneratedMark.assertPresent(FOLDER.resolve(page.getKey()));
+      assertThat(page.getValue()).contains("src/tools/resources/runbooks/" + page.getKey());
+    }
+    for (String page : HAND_WRITTEN) {
+      GeneratedMark.assertAbsent(FOLDER.resolve(page));
+    }
+    GeneratedMark.assertAbsent(FOLDER.resolve(INDEX));
   }
 
   @Test
