@@ -878,7 +878,7 @@
     <profile>
       <id>lint</id>
       <properties>
-        <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF</javac.check>
+        <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF -Xep:InlineMeSuggester:OFF</javac.check>
         <maven.compiler.proc>full</maven.compiler.proc>
         <checkstyle.skip>false</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>

@@ -56,7 +56,12 @@ public record BackupStorageSpec(
             "Identity of the pods that access this storage, for workload identity, CSI drivers and service meshes. If unset, the pods use the members' ServiceAccount, and check pods the namespace's default one.")
         BackupPodSpec pod) {
 
-  /** Creates a spec whose pods have the default identity. */
+  /**
+   * Creates a spec whose pods have the default identity.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public BackupStorageSpec(S3Spec s3, String claimName, String path, String keySecretName) {
     this(s3, claimName, path, keySecretName, null);
   }

@@ -64,7 +64,12 @@ public record ClientServiceSpec(
         @Change(Cost.LIVE)
         TrafficDistribution trafficDistribution) {
 
-  /** Creates a spec that routes connections to any member. */
+  /**
+   * Creates a spec that routes connections to any member.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ClientServiceSpec(
       ServiceType type,
       Map<String, String> annotations,
@@ -82,7 +87,12 @@ public record ClientServiceSpec(
         null);
   }
 
-  /** Creates a spec with the default traffic policy. */
+  /**
+   * Creates a spec with the default traffic policy.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ClientServiceSpec(
       ServiceType type,
       Map<String, String> annotations,
@@ -92,7 +102,12 @@ public record ClientServiceSpec(
     this(type, annotations, labels, loadBalancerSourceRanges, perMember, null);
   }
 
-  /** Creates a spec without per-member Services. */
+  /**
+   * Creates a spec without per-member Services.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ClientServiceSpec(
       ServiceType type,
       Map<String, String> annotations,
@@ -101,7 +116,12 @@ public record ClientServiceSpec(
     this(type, annotations, labels, loadBalancerSourceRanges, null);
   }
 
-  /** Creates a spec that does not restrict the source ranges. */
+  /**
+   * Creates a spec that does not restrict the source ranges.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ClientServiceSpec(
       ServiceType type, Map<String, String> annotations, Map<String, String> labels) {
     this(type, annotations, labels, null);

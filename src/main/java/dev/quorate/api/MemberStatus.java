@@ -23,7 +23,12 @@ public record MemberStatus(
                 + " its next restart, it finds them through their Services.")
         String lookup) {
 
-  /** Creates the status of a member that does not depend on DNS to find the others. */
+  /**
+   * Creates the status of a member that does not depend on DNS to find the others.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public MemberStatus(
       String name,

@@ -55,7 +55,12 @@ public record RolloutSpec(
                 + " nodes share one, for example after node drains. Default: true.")
         @Change(Cost.NOTHING)
         Boolean spreadVoters) {
-  /** Creates the section with the default of {@code spreadVoters}. */
+  /**
+   * Creates the section with the default of {@code spreadVoters}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public RolloutSpec(
       Boolean paused,
       Integer canarySoakSeconds,

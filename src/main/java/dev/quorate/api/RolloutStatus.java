@@ -17,7 +17,12 @@ public record RolloutStatus(
     @JsonPropertyDescription("Why the members are being updated.") String reason,
     @JsonPropertyDescription("Start of the rollout (RFC 3339).") String startedAt) {
 
-  /** Creates the status of an ensemble without observers. */
+  /**
+   * Creates the status of an ensemble without observers.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public RolloutStatus(
       String revision,
       Integer updated,

@@ -64,13 +64,23 @@ public record S3Spec(
         @Change(Cost.NOTHING)
         String kmsKeyId) {
 
-  /** Creates a spec with the bucket's default encryption. */
+  /**
+   * Creates a spec with the bucket's default encryption.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public S3Spec(
       String bucket, String region, String endpoint, Boolean forcePathStyle, String secretName) {
     this(bucket, region, endpoint, forcePathStyle, secretName, null);
   }
 
-  /** Creates a spec with the default URL style. */
+  /**
+   * Creates a spec with the default URL style.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public S3Spec(String bucket, String region, String endpoint, String secretName) {
     this(bucket, region, endpoint, null, secretName);
   }

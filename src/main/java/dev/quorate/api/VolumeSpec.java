@@ -62,12 +62,22 @@ public record VolumeSpec(
         @Change(Cost.ALL_VOLUMES)
         String volumeAttributesClassName) {
 
-  /** Creates a spec without labels, annotations and VolumeAttributesClass. */
+  /**
+   * Creates a spec without labels, annotations and VolumeAttributesClass.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public VolumeSpec(String size, String storageClassName, String maxSize) {
     this(size, storageClassName, maxSize, null, null, null);
   }
 
-  /** Creates a spec without automatic expansion. */
+  /**
+   * Creates a spec without automatic expansion.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public VolumeSpec(String size, String storageClassName) {
     this(size, storageClassName, null);
   }

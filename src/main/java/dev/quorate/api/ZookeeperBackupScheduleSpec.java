@@ -61,7 +61,12 @@ public record ZookeeperBackupScheduleSpec(
     @JsonPropertyDescription("Where the backups are stored: in an S3 bucket or on a PVC.") @Required
         BackupStorageSpec storage,
     List<String> unreadable) {
-  /** Creates a spec with a single pod for transaction log archiving. */
+  /**
+   * Creates a spec with a single pod for transaction log archiving.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperBackupScheduleSpec(
       ClusterReferenceSpec clusterRef,

@@ -24,7 +24,12 @@ public record ZookeeperBackupScheduleStatus(
             "With continuous: true, the ten newest time ranges that point-in-time recovery can"
                 + " restore, oldest first.")
         List<TimeRangeStatus> restorable) {
-  /** Creates a status without restorable ranges. */
+  /**
+   * Creates a status without restorable ranges.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ZookeeperBackupScheduleStatus(
       Long observedGeneration,
       String lastBackup,

@@ -156,7 +156,10 @@ public record ZookeeperClusterSpec(
   /**
    * Creates a spec without TLS, a network policy, applications, a restore, adoption, migration or
    * {@code stopped}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
    */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterSpec(
       String version,
@@ -194,7 +197,12 @@ public record ZookeeperClusterSpec(
         unreadable);
   }
 
-  /** Creates a spec without adoption, migration or {@code stopped}. */
+  /**
+   * Creates a spec without adoption, migration or {@code stopped}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterSpec(
       String version,
@@ -240,7 +248,12 @@ public record ZookeeperClusterSpec(
         unreadable);
   }
 
-  /** Creates a spec without SASL. */
+  /**
+   * Creates a spec without SASL.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterSpec(
       String version,

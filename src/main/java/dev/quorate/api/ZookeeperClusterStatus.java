@@ -70,7 +70,12 @@ public record ZookeeperClusterStatus(
     }
   }
 
-  /** Creates a status without {@code deletesPvcsOf}. */
+  /**
+   * Creates a status without {@code deletesPvcsOf}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterStatus(
       Long observedGeneration,
@@ -121,7 +126,12 @@ public record ZookeeperClusterStatus(
         null);
   }
 
-  /** Creates a status without {@code estimates} and {@code sasl}. */
+  /**
+   * Creates a status without {@code estimates} and {@code sasl}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterStatus(
       Long observedGeneration,
@@ -169,7 +179,12 @@ public record ZookeeperClusterStatus(
         null);
   }
 
-  /** Creates a status without {@code tls}, {@code advisories} and {@code operator}. */
+  /**
+   * Creates a status without {@code tls}, {@code advisories} and {@code operator}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterStatus(
       Long observedGeneration,
@@ -212,7 +227,12 @@ public record ZookeeperClusterStatus(
         null);
   }
 
-  /** Creates a status without {@code advisories}. */
+  /**
+   * Creates a status without {@code advisories}.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterStatus(
       Long observedGeneration,

@@ -33,7 +33,12 @@ public record ZookeeperRestoreStatus(
     @JsonPropertyDescription(
             "ID (zxid) of the last restored transaction, in hexadecimal. Absent with mode: Check.")
         String lastZxid) {
-  /** Creates a status without a zxid. */
+  /**
+   * Creates a status without a zxid.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperRestoreStatus(
       Long observedGeneration,

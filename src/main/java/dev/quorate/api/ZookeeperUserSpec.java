@@ -42,7 +42,12 @@ public record ZookeeperUserSpec(
     }
   }
 
-  /** Creates a spec without a chosen login or password. */
+  /**
+   * Creates a spec without a chosen login or password.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ZookeeperUserSpec(
       ClusterReferenceSpec clusterRef, UserType type, List<String> unreadable) {
     this(clusterRef, type, null, null, unreadable);

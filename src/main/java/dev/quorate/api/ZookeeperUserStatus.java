@@ -30,7 +30,12 @@ public record ZookeeperUserStatus(
             "When the client certificate in the Secret expires (RFC 3339). Absent for a Password"
                 + " user.")
         String notAfter) {
-  /** Creates the status of a user without a certificate. */
+  /**
+   * Creates the status of a user without a certificate.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
   public ZookeeperUserStatus(
       Long observedGeneration,
       String identity,

@@ -46,7 +46,8 @@ class MemberSyncGateTest {
     for (var answer : answers.split(", ", -1)) {
       int i = members.size();
       members.add(
-          new MemberStatus("zk-" + i, i < 3 ? i + 1 : 101, null, "Synced", null, null, true, null));
+          new MemberStatus(
+              "zk-" + i, i < 3 ? i + 1 : 101, null, "Synced", null, null, true, null, null));
       var words = (answer + " - -").split(" ", -1);
       if (!answer.equals("unasked")) {
         syncStates.put(

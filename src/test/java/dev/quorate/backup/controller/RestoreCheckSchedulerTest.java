@@ -66,7 +66,8 @@ class RestoreCheckSchedulerTest {
         BackupConditions.ofBackup(new StatusConditions(null, 1, now), state.condition());
     var dataTime = state.dataTime().map(Instant::toString).orElse(null);
     restore.setStatus(
-        new ZookeeperRestoreStatus(1L, null, null, null, null, null, null, dataTime, conditions));
+        new ZookeeperRestoreStatus(
+            1L, null, null, null, null, null, null, dataTime, conditions, null));
     var stored = client.pods().inNamespace("ns").list().getItems();
     pods.keySet().retainAll(stored.stream().map(OwnedPods::name).toList());
     for (var pod : stored) {

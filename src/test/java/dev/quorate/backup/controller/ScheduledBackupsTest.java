@@ -19,7 +19,8 @@ class ScheduledBackupsTest {
   private static final Instant CREATED_AT = Instant.parse("2026-12-01T12:00:00Z");
 
   private static ZookeeperBackupScheduleSpec spec(String schedule, String zone) {
-    return new ZookeeperBackupScheduleSpec(null, schedule, zone, null, null, null, null, null);
+    return new ZookeeperBackupScheduleSpec(
+        null, schedule, zone, null, null, null, null, null, null);
   }
 
   private static ScheduledBackups state(ZookeeperBackup... backups) {

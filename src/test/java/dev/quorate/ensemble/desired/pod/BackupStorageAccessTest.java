@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the volumes and environment variables that give a pod access to the backup storage. */
 class BackupStorageAccessTest {
   private static BackupStorage bucket(String endpoint, Boolean forcePathStyle, String secret) {
-    var bucket = new S3Spec("backups", null, endpoint, forcePathStyle, secret);
+    var bucket = new S3Spec("backups", null, endpoint, forcePathStyle, secret, null);
     return BackupStorageRules.toBackupStorage(
-        new BackupStorageSpec(bucket, null, null, null), "ns/zk");
+        new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
   }
 
   @Test
@@ -41,7 +41,7 @@ class BackupStorageAccessTest {
     var bucket = new S3Spec("backups", null, null, null, null, " alias/zk\n");
     var storage =
         BackupStorageRules.toBackupStorage(
-            new BackupStorageSpec(bucket, null, null, null), "ns/zk");
+            new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
 
     assertThat(BackupStorageAccess.location(storage).kmsKeyId()).isEqualTo("alias/zk");
   }
