@@ -8,6 +8,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.StorageType;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,8 +32,7 @@ public final class RestoreTrials {
     var storage =
         new BackupStorage(
             "ns/zk",
-            Optional.of("backups"),
-            Optional.empty(),
+            new StorageType.Pvc("backups"),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     return new RestoreSource(

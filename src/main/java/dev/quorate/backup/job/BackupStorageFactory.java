@@ -17,16 +17,19 @@ public final class BackupStorageFactory {
   private BackupStorageFactory() {}
 
   public static BackupStorageBackend open(StorageLocation location) {
-    return location.bucket() == null
-        ? new DirectoryStorage(Path.of(location.folder(), location.path()))
-        : new S3Storage(
-            new S3Bucket(
-                location.bucket(),
-                location.region(),
-                Optional.ofNullable(location.endpoint()).map(URI::create),
-                location.pathStyle(),
-                Optional.ofNullable(location.secret()).map(Path::of),
-                Optional.ofNullable(location.kmsKeyId())),
-            location.path());
+    return switch (location) {
+      case StorageLocation.OnPvc pvc -> new DirectoryStorage(Path.of(pvc.folder(), pvc.path()));
+      case StorageLocation.InS3 s3 -> new S3Storage(toBucket(s3), s3.path());
+    };
+  }
+
+  private static S3Bucket toBucket(StorageLocation.InS3 location) {
+    return new S3Bucket(
+        location.bucket(),
+        location.region(),
+        Optional.ofNullable(location.endpoint()).map(URI::create),
+        location.pathStyle(),
+        Optional.ofNullable(location.secret()).map(Path::of),
+        Optional.ofNullable(location.kmsKeyId()));
   }
 }

@@ -1,10 +1,11 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.Fingerprint;
-import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.StorageType;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -51,14 +52,14 @@ public final class RestoreFromAnnotation {
    */
   private static String prefix(RestoreSource restoreSource) {
     var storage = restoreSource.storage();
-    return Fingerprint.of(
-            List.of(
-                storage.path(),
-                storage.pvcName().orElse(""),
-                storage.bucket().map(BackupStorage.Bucket::name).orElse(""),
-                storage.bucket().flatMap(BackupStorage.Bucket::endpoint).orElse(""),
-                restoreSource.backup().orElse(""),
-                restoreSource.until().map(Instant::toString).orElse("")))
-        + " ";
+    var parts = new ArrayList<>(List.of(storage.path()));
+    parts.addAll(
+        switch (storage.type()) {
+          case StorageType.Pvc pvc -> List.of(pvc.name(), "", "");
+          case StorageType.S3 s3 -> List.of("", s3.name(), s3.endpoint().orElse(""));
+        });
+    parts.add(restoreSource.backup().orElse(""));
+    parts.add(restoreSource.until().map(Instant::toString).orElse(""));
+    return Fingerprint.of(parts) + " ";
   }
 }

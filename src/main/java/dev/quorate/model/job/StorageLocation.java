@@ -1,41 +1,27 @@
 package dev.quorate.model.job;
 
-import dev.quorate.model.BackupStorage;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.quorate.model.StorageType;
 
 /**
  * The location of the backup storage as seen from inside a backup or restore pod. It is part of the
- * pod's JSON task.
- *
- * @param path the directory within the PVC or bucket that contains this ensemble's backups
- * @param folder the directory at which the PVC is mounted in the container; null for S3
- * @param bucket the S3 bucket; null for a PVC
- * @param region the region of the bucket
- * @param endpoint the URL of an S3-compatible service; null for AWS
- * @param pathStyle whether URLs contain the bucket name in the path instead of the host name
- * @param secret the mount path of the Secret with the S3 credentials; null if there is none
- * @param kmsKeyId the key for server-side encryption; null for the bucket's default
+ * pod's JSON task, which names no type, so each type needs a field that no other type has.
  */
-public record StorageLocation(
-    String path,
-    String folder,
-    String bucket,
-    String region,
-    String endpoint,
-    boolean pathStyle,
-    String secret,
-    String kmsKeyId) {
+@JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
+@JsonSubTypes({
+  @JsonSubTypes.Type(StorageLocation.OnPvc.class),
+  @JsonSubTypes.Type(StorageLocation.InS3.class)
+})
+public sealed interface StorageLocation {
+  /** Returns the directory within the PVC or bucket that contains this ensemble's backups. */
+  String path();
 
   /** Returns a location on the PVC that is mounted at {@code folder}. */
-  public static StorageLocation onPvc(String path, String folder) {
-    return new StorageLocation(
-        path,
-        folder,
-        /* bucket= */ null,
-        /* region= */ null,
-        /* endpoint= */ null,
-        /* pathStyle= */ false,
-        /* secret= */ null,
-        /* kmsKeyId= */ null);
+  static OnPvc onPvc(String path, String folder) {
+    return new OnPvc(path, folder);
   }
 
   /**
@@ -43,11 +29,9 @@ public record StorageLocation(
    *
    * @param secretMountPath where the container finds the bucket's Secret, if the bucket has one
    */
-  public static StorageLocation inS3(
-      String path, BackupStorage.Bucket bucket, String secretMountPath) {
-    return new StorageLocation(
+  static InS3 inS3(String path, StorageType.S3 bucket, String secretMountPath) {
+    return new InS3(
         path,
-        /* folder= */ null,
         bucket.name(),
         bucket.region(),
         bucket.endpoint().orElse(null),
@@ -55,4 +39,36 @@ public record StorageLocation(
         bucket.secret().map(_ -> secretMountPath).orElse(null),
         bucket.kmsKeyId().orElse(null));
   }
+
+  /**
+   * A directory on a PVC.
+   *
+   * @param folder the directory at which the PVC is mounted in the container
+   */
+  @JsonIgnoreProperties(value = "pathStyle", allowGetters = true)
+  record OnPvc(String path, String folder) implements StorageLocation {
+    /** Means nothing for a PVC, but the revisions of existing pods cover it. */
+    @JsonProperty
+    boolean pathStyle() {
+      return false;
+    }
+  }
+
+  /**
+   * A key prefix in an S3 bucket.
+   *
+   * @param endpoint the URL of an S3-compatible service; null for AWS
+   * @param pathStyle whether URLs contain the bucket name in the path instead of the host name
+   * @param secret the mount path of the Secret with the S3 credentials; null if there is none
+   * @param kmsKeyId the key for server-side encryption; null for the bucket's default
+   */
+  record InS3(
+      String path,
+      String bucket,
+      String region,
+      String endpoint,
+      boolean pathStyle,
+      String secret,
+      String kmsKeyId)
+      implements StorageLocation {}
 }

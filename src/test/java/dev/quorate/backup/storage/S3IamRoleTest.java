@@ -90,9 +90,8 @@ class S3IamRoleTest {
   /** Returns the output file of the backup program. */
   private Path searchForBackup(StubS3Server s3, Map<String, String> injected) throws IOException {
     var location =
-        new StorageLocation(
+        new StorageLocation.InS3(
             "team/zk",
-            null,
             "backups",
             "eu-west-1",
             s3.address().toString(),

@@ -13,6 +13,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.StorageType;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
@@ -32,8 +33,7 @@ class RestoreOnOldVolumesTest {
     var storage =
         new BackupStorage(
             "ns/zk",
-            Optional.of("backups"),
-            Optional.empty(),
+            new StorageType.Pvc("backups"),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     return new RestoreSource(

@@ -7,6 +7,7 @@ import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.StorageType;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.JoinQueues;
@@ -36,8 +37,7 @@ class StalledConditionTest {
     var storage =
         new BackupStorage(
             "ns/zk",
-            Optional.of("backups"),
-            Optional.empty(),
+            new StorageType.Pvc("backups"),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     var restored =

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired.pod;
 import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.S3SecretKey;
+import dev.quorate.model.StorageType;
 import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.model.job.TaskJson;
@@ -45,10 +46,10 @@ public final class BackupStorageAccess {
 
   /** Returns the location of the backups as seen from inside the container. */
   static StorageLocation location(BackupStorage storage) {
-    return storage
-        .bucket()
-        .map(bucket -> StorageLocation.inS3(storage.path(), bucket, SECRET_MOUNT_PATH))
-        .orElseGet(() -> StorageLocation.onPvc(storage.path(), MOUNT_PATH));
+    return switch (storage.type()) {
+      case StorageType.Pvc _ -> StorageLocation.onPvc(storage.path(), MOUNT_PATH);
+      case StorageType.S3 s3 -> StorageLocation.inS3(storage.path(), s3, SECRET_MOUNT_PATH);
+    };
   }
 
   /** Returns the variables with the task and with the values from Secrets. */
@@ -77,7 +78,10 @@ public final class BackupStorageAccess {
   }
 
   private static Optional<String> s3SecretName(BackupStorage storage) {
-    return storage.bucket().flatMap(BackupStorage.Bucket::secret);
+    return switch (storage.type()) {
+      case StorageType.Pvc _ -> Optional.empty();
+      case StorageType.S3 s3 -> s3.secret();
+    };
   }
 
   public static List<VolumeMount> mounts(BackupStorage storage) {

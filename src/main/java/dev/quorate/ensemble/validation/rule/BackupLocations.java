@@ -17,27 +17,16 @@ public final class BackupLocations {
         && spec.clusterRef() != null
         && spec.storage() != null
         && cluster.equals(spec.clusterRef().name().strip())
-        && isSameLocation(
-            storageOf(backup),
-            BackupStorageRules.toBackupStorage(spec.storage(), defaultPath(schedule, cluster)));
-  }
-
-  private static boolean isSameLocation(BackupStorage one, BackupStorage other) {
-    return one.path().equals(other.path())
-        && one.pvcName().equals(other.pvcName())
-        && one.bucket()
-            .map(BackupStorage.Bucket::name)
-            .equals(other.bucket().map(BackupStorage.Bucket::name));
+        && storageOf(backup)
+            .hasSameFilesAs(
+                BackupStorageRules.toBackupStorage(spec.storage(), defaultPath(schedule, cluster)));
   }
 
   /** A restore may need other credentials, another identity, and the keys of later segments. */
   static boolean readsSameFiles(BackupStorage backup, BackupStorage restore) {
-    return isSameLocation(backup, restore)
-        && (backup.keySecret().isEmpty() || restore.keySecret().isPresent())
-        && backup
-            .bucket()
-            .flatMap(BackupStorage.Bucket::endpoint)
-            .equals(restore.bucket().flatMap(BackupStorage.Bucket::endpoint));
+    return backup.path().equals(restore.path())
+        && backup.type().id().equals(restore.type().id())
+        && (backup.keySecret().isEmpty() || restore.keySecret().isPresent());
   }
 
   static BackupStorage storageOf(ZookeeperBackup backup) {

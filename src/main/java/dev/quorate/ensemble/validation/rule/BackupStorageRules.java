@@ -9,6 +9,7 @@ import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.StorageType;
 import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
@@ -159,8 +160,7 @@ public final class BackupStorageRules {
   public static BackupStorage toBackupStorage(BackupStorageSpec spec, String cluster) {
     return new BackupStorage(
         trimSlashes(SpecValues.orDefault(spec.path(), cluster)),
-        stripped(spec.claimName()),
-        Optional.ofNullable(spec.s3()).map(BackupStorageRules::toBucket),
+        toType(spec),
         stripped(spec.keySecretName()),
         toIdentity(spec.pod()));
   }
@@ -174,8 +174,14 @@ public final class BackupStorageRules {
             SpecValues.sortedMapOrEmpty(spec.annotations()));
   }
 
-  private static BackupStorage.Bucket toBucket(S3Spec spec) {
-    return new BackupStorage.Bucket(
+  private static StorageType toType(BackupStorageSpec spec) {
+    return spec.s3() == null
+        ? new StorageType.Pvc(stripped(spec.claimName()).orElse(""))
+        : toBucket(spec.s3());
+  }
+
+  private static StorageType.S3 toBucket(S3Spec spec) {
+    return new StorageType.S3(
         spec.bucket().strip(),
         stripped(spec.region()).orElse("us-east-1"),
         stripped(spec.endpoint()),

@@ -23,6 +23,10 @@ class BackupStorageAccessTest {
         new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
   }
 
+  private static StorageLocation.InS3 location(BackupStorage storage) {
+    return (StorageLocation.InS3) BackupStorageAccess.location(storage);
+  }
+
   @Test
   void allKnownKeysOfTheS3SecretAreMountedAndNoOthers() {
     var storage = bucket("https://minio", null, "store");
@@ -33,7 +37,7 @@ class BackupStorageAccessTest {
         .extracting(KeyToPath::getKey)
         .containsExactlyElementsOf(Stream.of(S3SecretKey.values()).map(S3SecretKey::key).toList());
     assertThat(BackupStorageAccess.mounts(storage).getFirst().getMountPath())
-        .isEqualTo(BackupStorageAccess.location(storage).secret());
+        .isEqualTo(location(storage).secret());
   }
 
   @Test
@@ -43,25 +47,23 @@ class BackupStorageAccessTest {
         BackupStorageRules.toBackupStorage(
             new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
 
-    assertThat(BackupStorageAccess.location(storage).kmsKeyId()).isEqualTo("alias/zk");
+    assertThat(location(storage).kmsKeyId()).isEqualTo("alias/zk");
   }
 
   @Test
   void podWithoutAnS3SecretGetsNoCredentials() {
     var storage = bucket(null, null, null);
     assertThat(BackupStorageAccess.volumes(storage)).isEmpty();
-    assertThat(BackupStorageAccess.environment(BackupStorageAccess.location(storage), storage))
+    assertThat(BackupStorageAccess.environment(location(storage), storage))
         .noneMatch(v -> v.getName().startsWith("AWS_"));
   }
 
   @Test
   void taskJsonContainsNoKubernetesVariableReference() {
-    var location =
-        BackupStorageAccess.location(
-            bucket("https://minio/$(AWS_SECRET_ACCESS_KEY)", null, "store"));
+    var location = location(bucket("https://minio/$(AWS_SECRET_ACCESS_KEY)", null, "store"));
     var text = TaskJson.write(location);
     assertThat(text).doesNotContain("$");
-    assertThat(TaskJson.read(text, StorageLocation.class)).isEqualTo(location);
+    assertThat(TaskJson.read(text, StorageLocation.InS3.class)).isEqualTo(location);
   }
 
   @ParameterizedTest
@@ -72,7 +74,7 @@ class BackupStorageAccessTest {
   })
   void customEndpointUsesPathStyleUnlessDisabled(
       String endpoint, Boolean forcePathStyle, boolean expectedPathStyle) {
-    assertThat(BackupStorageAccess.location(bucket(endpoint, forcePathStyle, null)).pathStyle())
+    assertThat(location(bucket(endpoint, forcePathStyle, null)).pathStyle())
         .isEqualTo(expectedPathStyle);
   }
 }

@@ -1,0 +1,48 @@
+package dev.quorate.model;
+
+import java.util.Optional;
+
+/** What holds the files of a {@link BackupStorage}, and how to reach it. */
+public sealed interface StorageType {
+  /** Returns what tells this PVC or bucket from all others, whatever the credentials are. */
+  Id id();
+
+  /**
+   * Identifies a PVC or a bucket.
+   *
+   * @param name the kind and the name, as messages show them
+   * @param endpoint the URL of the service, unless it is the default one
+   */
+  record Id(String name, Optional<String> endpoint) {}
+
+  /** A PVC in the namespace of the pods. */
+  record Pvc(String name) implements StorageType {
+    @Override
+    public Id id() {
+      return new Id("PVC " + name, Optional.empty());
+    }
+  }
+
+  /**
+   * An S3 bucket.
+   *
+   * @param endpoint the URL of an S3-compatible service; empty for AWS
+   * @param pathStyle whether URLs contain the bucket name in the path instead of the host name
+   * @param secret the name of the Secret with the {@link S3SecretKey} entries; empty if the service
+   *     account has an IAM role
+   * @param kmsKeyId the key for server-side encryption; empty for the bucket's default
+   */
+  record S3(
+      String name,
+      String region,
+      Optional<String> endpoint,
+      boolean pathStyle,
+      Optional<String> secret,
+      Optional<String> kmsKeyId)
+      implements StorageType {
+    @Override
+    public Id id() {
+      return new Id("S3 bucket " + name, endpoint);
+    }
+  }
+}
