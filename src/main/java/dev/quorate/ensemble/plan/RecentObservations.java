@@ -6,6 +6,9 @@ import dev.quorate.model.RevisionInputs;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Planner input that comes from monitoring the ensemble over time instead of from its current
@@ -18,6 +21,7 @@ import java.util.Optional;
  * @param dataComparison the results of comparing the members' data
  * @param firstReady when each member was first ready at its current IP address
  * @param podRejection why the API server would not admit the pod that the next step asks for
+ * @param endedDenials the members whose pod the API server no longer denies, despite their event
  * @param isRecovering whether a requested restore or recovery still waits for its other members
  * @param revisionInputs what earlier reconciliations have recorded about each revision
  */
@@ -27,6 +31,7 @@ public record RecentObservations(
     DataComparisonResult dataComparison,
     Map<MemberId, Instant> firstReady,
     Optional<Blocker> podRejection,
+    Set<MemberId> endedDenials,
     boolean isRecovering,
     Map<String, RevisionInputs> revisionInputs) {
   public static final RecentObservations NONE = new RecentObservations(Map.of(), Optional.empty());
@@ -42,7 +47,15 @@ public record RecentObservations(
       Optional<Instant> lastElection,
       DataComparisonResult dataComparison,
       Map<MemberId, Instant> firstReady) {
-    this(fillingPvcs, lastElection, dataComparison, firstReady, Optional.empty(), false, Map.of());
+    this(
+        fillingPvcs,
+        lastElection,
+        dataComparison,
+        firstReady,
+        Optional.empty(),
+        Set.of(),
+        false,
+        Map.of());
   }
 
   /** Returns a copy that holds back a {@link PodReplacement}. */
@@ -53,6 +66,21 @@ public record RecentObservations(
         dataComparison,
         firstReady,
         Optional.of(rejection),
+        endedDenials,
+        isRecovering,
+        revisionInputs);
+  }
+
+  /** Returns a copy in which the events of these members, too, release no held change. */
+  public RecentObservations withEndedDenials(Set<MemberId> members) {
+    return new RecentObservations(
+        fillingPvcs,
+        lastElection,
+        dataComparison,
+        firstReady,
+        podRejection,
+        Stream.concat(endedDenials.stream(), members.stream())
+            .collect(Collectors.toUnmodifiableSet()),
         isRecovering,
         revisionInputs);
   }
@@ -64,6 +92,7 @@ public record RecentObservations(
         dataComparison,
         firstReady,
         podRejection,
+        endedDenials,
         recovering,
         revisionInputs);
   }
@@ -75,6 +104,7 @@ public record RecentObservations(
         dataComparison,
         firstReady,
         podRejection,
+        endedDenials,
         isRecovering,
         recorded);
   }

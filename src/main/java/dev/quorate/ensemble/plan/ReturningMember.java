@@ -4,16 +4,18 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodReadinessIssue;
-import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.JoinQueue;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Volume;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,27 +32,53 @@ record ReturningMember(PendingTemplate change, ObservedMember member) {
   private static final Set<String> STARTING_REASONS =
       Set.of("ContainerCreating", "PodInitializing");
 
-  /** How validation, the admission plugins and webhooks word a denial. */
-  private static final List<String> DENIALS = List.of("is invalid", "is forbidden", "denied");
-
   /** Whether the member has had enough time to come back with the settings that it has. */
   boolean isOverdue() {
     return member.pod().filter(this::isOverdue).isPresent();
   }
 
   /**
-   * Whether admission has denied the member's pod. A timeout or an unreachable webhook says nothing
-   * about the template, and a full quota counts only if the change could lower what the pod needs.
+   * Whether admission denies the member's pod. A full quota counts only if the change could lower
+   * what the pod needs.
    */
   boolean isRejected() {
-    return member.pod().isEmpty()
+    return !change.input().recent().endedDenials().contains(member.id())
         && member
-            .knownWarning()
-            .filter(event -> event.reason().equals("FailedCreate"))
-            .map(WarningEvent::message)
-            .filter(message -> DENIALS.stream().anyMatch(message::contains))
-            .filter(message -> !message.contains("exceeded quota") || affectsScheduling())
+            .podDenial()
+            .filter(message -> !message.contains("exceeded quota") || mayNeedLessQuota())
             .isPresent();
+  }
+
+  /** A quota can be limited to a priority class, and a runtime class adds an overhead. */
+  private boolean mayNeedLessQuota() {
+    var live = change.live().asApplied().getSpec();
+    var desired = change.desired().getSpec();
+    var liveAmounts = sumResources(live);
+    var desiredAmounts = sumResources(desired);
+    return !Objects.equals(live.getPriorityClassName(), desired.getPriorityClassName())
+        || !Objects.equals(live.getRuntimeClassName(), desired.getRuntimeClassName())
+        // A LimitRange can give a missing value any default.
+        || !liveAmounts.keySet().equals(desiredAmounts.keySet())
+        || liveAmounts.keySet().stream()
+            .anyMatch(key -> desiredAmounts.get(key).compareTo(liveAmounts.get(key)) < 0);
+  }
+
+  /** Returns the pod's totals, with keys such as {@code requests.memory}. */
+  private static Map<String, BigDecimal> sumResources(PodSpec spec) {
+    Map<String, BigDecimal> totals = new HashMap<>();
+    Stream.concat(Stream.of(spec.getResources()), containers(spec).map(Container::getResources))
+        .filter(Objects::nonNull)
+        .forEach(resources -> {
+          resources
+              .getRequests()
+              .forEach((name, amount) ->
+                  totals.merge("requests." + name, amount.getNumericalAmount(), BigDecimal::add));
+          resources
+              .getLimits()
+              .forEach((name, amount) ->
+                  totals.merge("limits." + name, amount.getNumericalAmount(), BigDecimal::add));
+        });
+    return totals;
   }
 
   private boolean isOverdue(PodFacts pod) {

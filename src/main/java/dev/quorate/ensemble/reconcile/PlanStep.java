@@ -10,6 +10,7 @@ import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import org.slf4j.Logger;
@@ -32,26 +33,11 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
       RecentObservations recent,
       RequestStep requests,
       Context<ZookeeperCluster> context) {
-    var id = ResourceID.fromResource(cluster);
     var state = observation.state();
     var known =
         recent.withRevisionInputs(
             AcceptedSpec.of(cluster, ensemble.names(), observation).revisionInputs());
-    var plan = runPlanner(id, ensemble, state, known);
-
-    // A working pod must not be replaced with one that the API server would reject.
-    var rejection =
-        admissionCheck.findBlocker(
-            cluster,
-            ensemble.names(),
-            plan,
-            state,
-            observation.objects()::get,
-            context.getClient());
-    if (rejection.isPresent()) {
-      plan = runPlanner(id, ensemble, state, known.withPodRejection(rejection.get()));
-    }
-
+    var plan = planWithDryRuns(cluster, ensemble, observation, known, context.getClient());
     // A request that discards data must be on record before the plan acts on it (I14).
     var checked =
         requests
@@ -70,6 +56,30 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
         .addKeyValue("reason", checked.stage().reason().text())
         .log("planned");
     return checked;
+  }
+
+  private Plan planWithDryRuns(
+      ZookeeperCluster cluster,
+      Ensemble ensemble,
+      Observation observation,
+      RecentObservations recent,
+      KubernetesClient client) {
+    var id = ResourceID.fromResource(cluster);
+    var names = ensemble.names();
+    var state = observation.state();
+    var objects = observation.objects();
+    var plan = runPlanner(id, ensemble, state, recent);
+    // A working pod must not be replaced with one that the API server would reject.
+    var rejection = admissionCheck.findBlocker(cluster, names, plan, state, objects::get, client);
+    if (rejection.isPresent()) {
+      return runPlanner(id, ensemble, state, recent.withPodRejection(rejection.get()));
+    }
+    // After the new pod's dry run, so that a denial which ends between the two releases nothing.
+    var ended =
+        PodAdmissionCheck.findEndedDenials(cluster, names, plan, state, objects::get, client);
+    return recent.endedDenials().containsAll(ended)
+        ? plan
+        : planWithDryRuns(cluster, ensemble, observation, recent.withEndedDenials(ended), client);
   }
 
   /**

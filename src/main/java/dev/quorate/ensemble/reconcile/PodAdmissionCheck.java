@@ -23,8 +23,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Asks the API server whether it would admit the new pod, if a plan replaces the pod of a working
@@ -84,6 +86,30 @@ final class PodAdmissionCheck {
       return Optional.empty();
     }
     return ask(id, questions, client);
+  }
+
+  /**
+   * Returns the members whose event says that their pod is denied, although a dry run of the live
+   * template does not confirm that. A StatefulSet waits up to 17 minutes before it tries again, so
+   * its event outlives the cause. Only a plan that changes their template causes a request.
+   */
+  static Set<MemberId> findEndedDenials(
+      HasMetadata cluster,
+      ResourceNames names,
+      Plan plan,
+      ObservedState state,
+      BiFunction<String, String, Optional<HasMetadata>> objects,
+      KubernetesClient client) {
+    return state
+        .expectedMembers()
+        .filter(member -> member.podDenial().isPresent() && !isSkipped(cluster))
+        .map(ObservedMember::id)
+        .filter(id ->
+            objects.apply("StatefulSet", names.statefulSet(id.role())).orElse(null)
+                    instanceof StatefulSet live
+                && changesRevision(plan, live, findUpdate(plan, live))
+                && !new PodDryRun(client).confirmsDenial(live, names.pod(id)))
+        .collect(Collectors.toSet());
   }
 
   /** An ensemble that has never formed has no settings that are worth keeping. */

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.state;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,9 @@ public record ObservedMember(
     Optional<DataPvcFacts> pvc,
     Probed<ServerFacts> server,
     Probed<Optional<WarningEvent>> warningEvent) {
+
+  /** How validation, the admission plugins and webhooks word a denial. */
+  private static final List<String> DENIALS = List.of("is invalid", "is forbidden", "denied");
 
   /** Creates a member without a warning event. */
   public ObservedMember(
@@ -76,11 +80,8 @@ public record ObservedMember(
     return server.equals(Probed.known(new ServerFacts.NotServing()));
   }
 
-  /**
-   * Whether the server runs, but closes new connections as it does at a connection limit. It may
-   * still vote and serve the clients that it has, although its pod is not ready.
-   */
-  public boolean mayBeFull() {
+  /** Whether the server runs, but new connections to it are closed without an answer. */
+  public boolean closesConnections() {
     return server.equals(ServerFacts.CLOSES_CONNECTIONS)
         && pod.filter(p -> !p.terminating())
             .filter(p -> p.container().equals(new PodFacts.ContainerState.Running(true)))
@@ -123,5 +124,16 @@ public record ObservedMember(
   /** Returns empty both if there is no warning event, and if the events could not be read. */
   public Optional<WarningEvent> knownWarning() {
     return warningEvent.ifKnown().orElse(Optional.empty());
+  }
+
+  /**
+   * Returns how admission answered the last attempt to create the missing pod, if it denied it. The
+   * cause may have ended since. A timeout or an unreachable webhook is no denial.
+   */
+  public Optional<String> podDenial() {
+    return knownWarning()
+        .filter(event -> pod.isEmpty() && event.reason().equals("FailedCreate"))
+        .map(WarningEvent::message)
+        .filter(message -> DENIALS.stream().anyMatch(message::contains));
   }
 }

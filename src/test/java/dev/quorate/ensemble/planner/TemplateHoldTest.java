@@ -28,12 +28,15 @@ import dev.quorate.testing.Renderings;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HostAlias;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,6 +266,45 @@ class TemplateHoldTest {
   })
   void temporaryFailureToCreateAPodReleasesNothing(String reason, String message) {
     assertHeld(Hold.APPROVAL.plan(changed(3), warned(running(3).podMissing(1), reason, message)));
+  }
+
+  @Test
+  void denialThatADryRunDoesNotConfirmReleasesNothing() {
+    var states = warned(running(3).podMissing(1), "FailedCreate", "pods \"zk-0\" is forbidden");
+    var ended = RecentObservations.NONE.withEndedDenials(Set.of(new MemberId(1)));
+
+    assertHeld(planner.plan(changed(3).requireApproval().build(), states.build(), ended));
+  }
+
+  @Test
+  void releaseIsNamedInTheDebugLog() {
+    var denied = warned(running(3).podMissing(1), "FailedCreate", "pods \"zk-0\" is forbidden");
+
+    assertThat(Hold.APPROVAL.plan(changed(3), denied).stage().decidedBy())
+        .endsWith("TemplateHold.REJECTED_BY_API_SERVER");
+    assertThat(planner.plan(changed(3).build(), running(3).build()).stage().decidedBy())
+        .endsWith("TemplateHold.NEEDED_BY_NEXT_STEP");
+  }
+
+  @Test
+  void fullQuotaReleasesOnlyAChangeThatMayNeedLessOfIt() {
+    var quota = "pods \"zk-0\" is forbidden: exceeded quota: compute";
+    var states = warned(running(3).podMissing(1), "FailedCreate", quota);
+
+    assertHeld(Hold.APPROVAL.plan(Ensembles.of(3).pod(pod -> pod.label("a", "b")), states));
+    assertHeld(Hold.APPROVAL.plan(withMemoryTimes(2), states));
+    assertReleased(Hold.APPROVAL.plan(withMemoryTimes(0.5), states));
+  }
+
+  private static Ensembles withMemoryTimes(double factor) {
+    var old = Ensembles.three().pod().resources();
+    var memory =
+        new Quantity(
+            Long.toString(
+                Math.round(
+                    factor * old.getRequests().get("memory").getNumericalAmount().doubleValue())));
+    var resources = new ResourceRequirementsBuilder(old).addToRequests("memory", memory).build();
+    return Ensembles.of(3).pod(pod -> pod.resources(resources));
   }
 
   @ParameterizedTest

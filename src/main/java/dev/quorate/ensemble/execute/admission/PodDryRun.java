@@ -73,6 +73,21 @@ public final class PodDryRun {
     }
   }
 
+  /**
+   * Whether the API server still denies the missing pod of the live StatefulSet. If this
+   * installation cannot use dry runs, the StatefulSet's event is the only evidence, and counts.
+   */
+  public boolean confirmsDenial(StatefulSet live, String pod) {
+    try {
+      client.resource(StatefulSetPod.of(live, pod)).dryRun().create();
+      return false;
+    } catch (KubernetesClientException e) {
+      String response = response(e);
+      return isDryRunImpossible(response)
+          || (isRejection(e) && !response.contains("failed calling webhook"));
+    }
+  }
+
   /** The stored template also has defaults, and what webhooks and other controllers have added. */
   private StatefulSet afterApply(StatefulSet live, StatefulSet desired) {
     try {

@@ -74,6 +74,24 @@ class PodDryRunTest extends ApiServerTestBase {
     assertThat(client.resource(live).get()).isEqualTo(live);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | 403 | pods "zk-1" is forbidden: exceeded quota: few
+          true  | 403 | pods is forbidden: User "u" cannot create resource "pods" in API group ""
+          false | 500 | Internal error occurred: failed calling webhook "w.example.com": timeout
+          false | 503 | the server is currently unable to handle the request
+          """)
+  void pastDenialCountsOnlyIfItRecursOrCannotBeTried(boolean counts, int code, String message) {
+    assertThat(new PodDryRun(client).confirmsDenial(live, "zk-1")).isFalse();
+
+    reject("create", "pods", code, message);
+
+    assertThat(new PodDryRun(client).confirmsDenial(live, "zk-1")).isEqualTo(counts);
+  }
+
   @Test
   void podHasTheIdentityAndThePvcsOfTheMember() {
     var pod = StatefulSetPod.of(live, "zk-2");
