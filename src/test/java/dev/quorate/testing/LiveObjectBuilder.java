@@ -2,7 +2,9 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.RestoreTrialFacts;
+import dev.quorate.ensemble.state.ServerConfig;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +21,7 @@ public final class LiveObjectBuilder {
   private Optional<RestoreTrialFacts> restoreTrial = Optional.empty();
   private Set<LiveObject.Flag> flags = Set.of();
   private Optional<Quantity> storageRequest = Optional.empty();
+  private Optional<ServerConfig> serverConfig = Optional.empty();
 
   public LiveObjectBuilder(String kind, String name) {
     this.kind = kind;
@@ -71,6 +74,11 @@ public final class LiveObjectBuilder {
     return this;
   }
 
+  public LiveObjectBuilder zooCfg(String content) {
+    serverConfig = ServerConfig.parse(Map.of("zoo.cfg", content));
+    return this;
+  }
+
   public LiveObject build() {
     return new LiveObject(
         kind,
@@ -86,6 +94,6 @@ public final class LiveObjectBuilder {
         /* staleAddressUser= */ Optional.empty(),
         flags,
         storageRequest,
-        /* serverConfig= */ Optional.empty());
+        serverConfig);
   }
 }

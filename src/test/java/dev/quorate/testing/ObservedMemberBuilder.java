@@ -63,7 +63,7 @@ public final class ObservedMemberBuilder {
   private Phase phase = Phase.RUNNING;
   public ContainerState container = new ContainerState.Running(true);
   private boolean terminating;
-  boolean forceReady;
+  public boolean forceReady;
   boolean forceNotReady;
   public Optional<String> revision = Optional.empty();
   public Optional<ZooKeeperVersion> podVersion = Optional.empty();

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.lookup;
 
-import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerConfig;
 import dev.quorate.model.AuthStage;
@@ -23,15 +22,7 @@ public record RunningSettings(
   }
 
   static RunningSettings of(ObservedState state) {
-    var configs =
-        state
-            .pods()
-            .map(pod ->
-                pod.settings()
-                    .configMap()
-                    .flatMap(name -> state.findObject("ConfigMap", name))
-                    .flatMap(LiveObject::serverConfig))
-            .toList();
+    var configs = state.pods().map(state::configOf).toList();
     return new RunningSettings(
         configs.stream()
             .allMatch(config -> config.filter(ServerConfig::enforcesQuotas).isPresent()),

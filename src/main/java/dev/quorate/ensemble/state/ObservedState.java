@@ -320,4 +320,21 @@ public record ObservedState(
             .filter(start -> !start.isBefore(time))
             .isPresent();
   }
+
+  /** Returns the configuration that the pod was started with, if its ConfigMap still exists. */
+  public Optional<ServerConfig> configOf(PodFacts pod) {
+    return pod.settings()
+        .configMap()
+        .flatMap(name -> findObject("ConfigMap", name))
+        .flatMap(LiveObject::serverConfig);
+  }
+
+  /**
+   * Whether the server closes new connections, and may have a connection limit. It may still vote
+   * and serve the clients that it has, although its pod is not ready.
+   */
+  public boolean mayBeFull(ObservedMember member) {
+    return member.closesConnections()
+        && member.pod().flatMap(this::configOf).map(ServerConfig::limitsConnections).orElse(true);
+  }
 }

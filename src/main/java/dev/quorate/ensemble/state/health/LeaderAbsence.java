@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.state.health;
 
-import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
@@ -54,7 +53,7 @@ public record LeaderAbsence(
         reason(mayServe, electing, majority),
         voters.size(),
         mayServe,
-        voters.stream().map(state::member).anyMatch(ObservedMember::mayBeFull),
+        voters.stream().map(state::member).anyMatch(state::mayBeFull),
         electing,
         withoutData,
         isEphemeral,
@@ -82,7 +81,7 @@ public record LeaderAbsence(
     }
     var member = state.member(id);
     return member.serving().filter(serving -> serving.mode() != ServerMode.READ_ONLY).isPresent()
-        || member.mayBeFull()
+        || state.mayBeFull(member)
         || (member.server() instanceof Probed.Unknown<ServerFacts>
             && member.pod().map(PodFacts::ready).orElse(false));
   }

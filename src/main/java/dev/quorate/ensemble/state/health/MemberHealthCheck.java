@@ -55,16 +55,17 @@ public final class MemberHealthCheck {
   private final ObservedMember member;
   private final boolean formed;
   private final QuorumView quorum;
+  private final boolean mayBeFull;
 
-  private MemberHealthCheck(ObservedMember member, boolean formed, QuorumView quorum) {
+  private MemberHealthCheck(ObservedMember member, ObservedState state) {
     this.member = member;
-    this.formed = formed;
-    this.quorum = quorum;
+    this.formed = FormationState.of(state).isFormed();
+    this.quorum = state.quorum();
+    this.mayBeFull = state.mayBeFull(member);
   }
 
   public static MemberHealth of(ObservedMember member, ObservedState state) {
-    return new MemberHealthCheck(member, FormationState.of(state).isFormed(), state.quorum())
-        .evaluate();
+    return new MemberHealthCheck(member, state).evaluate();
   }
 
   /** Checks all managed members that are in {@code servers}, have a pod or are about to get one. */
@@ -215,12 +216,15 @@ public final class MemberHealthCheck {
                           .ifKnown()
                           .map(ServerFacts.Sync::peerState)
                           .orElse("state unknown")));
-      case Probed.Unknown<ServerFacts>(String detail) when member.mayBeFull() ->
+      case Probed.Unknown<ServerFacts>(String detail) when member.closesConnections() ->
           health(
               Reason.MEMBER_UNREACHABLE,
               detail
-                  + ", as it does at the limit maxCnxns or maxClientCnxns; if spec.config sets"
-                  + " one, raise it as the runbook ConnectionLimit describes");
+                  + (mayBeFull
+                      ? ", as it does at the limit maxCnxns or maxClientCnxns; if spec.config sets"
+                          + " one, raise it as the runbook ConnectionLimit describes"
+                      : "; it has no connection limit, so check whether a proxy or firewall resets"
+                          + " the operator's connections"));
       case Probed.Unknown<ServerFacts>(String detail) ->
           hasStarted(pod)
               ? health(
