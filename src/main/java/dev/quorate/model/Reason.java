@@ -97,6 +97,7 @@ public enum Reason {
   WAITING_FOR_TURN("WaitingForTurn"),
   CANARY_SOAKING("CanarySoaking"),
   CANARY_PASSED("CanaryPassed"),
+  CANARY_ACCEPTED("CanaryAccepted"),
   CANARY_REGRESSED("CanaryRegressed", Severity.STALLED),
   EVICTION_REFUSED("EvictionRefused"),
   PROGRESS_DEADLINE_EXCEEDED("ProgressDeadlineExceeded", Severity.WARNING),

@@ -146,6 +146,7 @@ class CanaryIT extends EnsembleTestBase {
 
     user.annotatePod(canary, Labels.CANARY, Labels.ACCEPTED);
     awaitThreeNewPods(before);
+    user.awaitEvents(ZK, "CanaryAccepted");
     assertThat(cluster.operatorRequests().evictedSince(start)).isEqualTo(order);
     assertThat(liveMembers.epoch() - epoch).as("elections").isEqualTo(1);
   }

@@ -68,8 +68,7 @@ final class StatusStep {
     var newClients =
         diagnosis.rulesWithNewClients(reportedDiagnoses.getOrDefault(id, DiagnosisResult.NONE));
     var events =
-        StatusEvents.of(
-                before, status, result.state(), repairs.reportableActions(id, result), newClients)
+        StatusEvents.of(before, status, result, repairs.reportableActions(id, result), newClients)
             .stream()
             .filter(event -> !requests.explains(event))
             .toList();

@@ -3,21 +3,40 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.MemberStatus;
 import dev.quorate.api.RolloutStatus;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Creates Kubernetes events about the canary: the first member that a rolling restart gives the new
  * pod template and configuration. The events report that it is being observed for its soak time,
- * has regressed or has passed.
+ * has regressed, has passed, or was accepted without passing.
  */
 record CanaryEvents(StatusView before, StatusView after, EventCollector events) {
 
-  void collect() {
+  /** Like an unready member, these come before the canary's check, and hide it in the status. */
+  private static final Set<Reason> EARLIER_CHECKS =
+      Set.of(
+          Reason.CLIENTS_IN_PLAINTEXT,
+          Reason.SWITCHING_TLS,
+          Reason.CLIENTS_WITHOUT_LOGIN,
+          Reason.CLIENTS_WITH_LOGIN);
+
+  void collect(ReconcileSummary summary) {
     reportNewBlocker(Reason.CANARY_SOAKING);
     reportNewBlocker(Reason.CANARY_REGRESSED);
-    findCanaryBlocker(before).map(BlockedStatus::member).ifPresent(this::reportIfPassed);
+    if (summary instanceof ReconcileSummary.Planned planned && findCanaryBlocker(after).isEmpty()) {
+      findCanaryBlocker(before)
+          .map(BlockedStatus::member)
+          .filter(this::rolloutContinues)
+          .flatMap(
+              canary -> planned.state().pods().filter(pod -> pod.name().equals(canary)).findFirst())
+          .ifPresent(pod -> reportEnd(pod, planned));
+    }
   }
 
   private void reportNewBlocker(Reason reason) {
@@ -29,20 +48,46 @@ record CanaryEvents(StatusView before, StatusView after, EventCollector events) 
     }
   }
 
-  /**
-   * The canary has passed if it no longer blocks the rolling restart and the restart continues. It
-   * has not passed if another rollout or a revert replaced this one.
-   */
-  private void reportIfPassed(String canary) {
+  /** False if another rollout or a revert has replaced the canary's rollout. */
+  private boolean rolloutContinues(String canary) {
     var revision = after.rollout().map(RolloutStatus::revision);
-    boolean runsDesiredRevision = after.member(canary).map(MemberStatus::revision).equals(revision);
-    if (findCanaryBlocker(after).isEmpty() && isRestarting(after) && runsDesiredRevision) {
-      events.add(
-          Reason.CANARY_PASSED,
+    return isRestarting(after) && after.member(canary).map(MemberStatus::revision).equals(revision);
+  }
+
+  private void reportEnd(PodFacts canary, ReconcileSummary.Planned planned) {
+    int soakSeconds = planned.validated().ensemble().rollout().canarySoakSeconds();
+    if (canary.has(PodFacts.Flag.CANARY_ACCEPTED)) {
+      report(
+          Reason.CANARY_ACCEPTED,
           canary,
-          "The canary %s stayed healthy on revision %s; the rollout continues with the other members"
-              .formatted(canary, revision.orElseThrow()));
+          "was accepted with the annotation %s=%s".formatted(Labels.CANARY, Labels.ACCEPTED));
+    } else if (soakSeconds == 0) {
+      report(
+          Reason.CANARY_ACCEPTED,
+          canary,
+          "is no longer checked, because spec.rollout.canarySoakSeconds is 0");
+    } else if (hasPassed(canary, planned.state().now().minusSeconds(soakSeconds))) {
+      report(
+          Reason.CANARY_PASSED, canary, "stayed healthy on revision " + canary.describeRevision());
     }
+  }
+
+  private boolean hasPassed(PodFacts canary, Instant latestStart) {
+    return canary.readiness().readySince().filter(since -> !since.isAfter(latestStart)).isPresent()
+        && after.members().stream().allMatch(member -> Boolean.TRUE.equals(member.ready()))
+        && after.blocked().stream()
+            .noneMatch(blocker ->
+                EARLIER_CHECKS.stream()
+                    .map(Reason::text)
+                    .anyMatch(text -> text.equals(blocker.reason())));
+  }
+
+  private void report(Reason reason, PodFacts canary, String outcome) {
+    events.add(
+        reason,
+        canary.name(),
+        "The canary %s %s; the rollout continues with the other members"
+            .formatted(canary.name(), outcome));
   }
 
   private static Optional<BlockedStatus> findCanaryBlocker(StatusView status) {

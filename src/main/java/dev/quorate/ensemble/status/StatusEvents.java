@@ -3,7 +3,6 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
 import java.util.List;
@@ -40,23 +39,24 @@ public final class StatusEvents {
    * Returns the events to publish after the plan was executed.
    *
    * @param previous the status before the reconciliation, or null if there was none
-   * @param observed the state that was observed before any action
+   * @param summary what the reconciliation has observed before any action, and planned
    * @param done the actions that changed something
    * @param rulesWithNewClients see {@link DiagnosisResult#rulesWithNewClients}
    */
   public static List<ClusterEvent> of(
       ZookeeperClusterStatus previous,
       ZookeeperClusterStatus current,
-      ObservedState observed,
+      ReconcileSummary summary,
       List<Action> done,
       Set<String> rulesWithNewClients) {
     var before = StatusView.of(previous);
     var after = StatusView.of(current);
+    var observed = summary.state();
     var events = new EventCollector();
     new ActionEvents(before, after, events).collect(observed, done);
     new TrustedCaEvents(events).collect(observed, done);
     new SpecEvents(before, after, events).collect();
-    new CanaryEvents(before, after, events).collect();
+    new CanaryEvents(before, after, events).collect(summary);
     new PlanEvents(before, after, events).collect();
     new BlockerEvents(before, after, events).collect();
     new QuorumEvents(before, after, events).collect();

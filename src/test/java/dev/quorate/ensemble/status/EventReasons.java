@@ -69,6 +69,7 @@ final class EventReasons {
           Reason.APPROVAL_OUTDATED,
           Reason.CANARY_SOAKING,
           Reason.CANARY_PASSED,
+          Reason.CANARY_ACCEPTED,
           Reason.CANARY_REGRESSED,
           Reason.PROGRESS_DEADLINE_EXCEEDED,
           Reason.ROLLOUT_COMPLETED,

@@ -50,8 +50,7 @@ class ProblemStatusesTest {
     var pass = ReconcileSummaries.threeVoters(healthy(3));
     status = new StatusComputer(RUNBOOKS).compute(before, 1, pass, result, NOW);
     clusterEvents =
-        StatusEvents.of(
-            before, status, pass.state(), List.of(), result.rulesWithNewClients(diagnosis));
+        StatusEvents.of(before, status, pass, List.of(), result.rulesWithNewClients(diagnosis));
     diagnosis = result;
     events = clusterEvents.stream().map(ProblemStatusesTest::text).toList();
     return this;

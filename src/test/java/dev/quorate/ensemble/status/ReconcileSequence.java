@@ -39,7 +39,7 @@ final class ReconcileSequence {
   ReconcileSequence reconcile(ReconcileSummary summary, Action... done) {
     now = now.plusSeconds(1);
     var next = new StatusComputer().compute(status, generation, summary, now);
-    StatusEvents.of(status, next, summary.state(), Arrays.asList(done), Set.of()).stream()
+    StatusEvents.of(status, next, summary, Arrays.asList(done), Set.of()).stream()
         .map(ReconcileSequence::requireDocumented)
         .map(ReconcileSequence::text)
         .forEach(events::add);

@@ -64,15 +64,18 @@ final class RolloutStatusCases {
    * progress deadline.
    */
   static ReconcileSummary.Planned canary(int soakSeconds, int secondsReady, int restarts) {
-    var old = ObservedStates.NOW.minusSeconds(9999);
     return ReconcileSummaries.planned(
         Ensembles.of(3).canary(soakSeconds).build(),
-        healthy(3)
-            .revision("0ld0ld0ld0")
-            .revision(1, CURRENT_REVISION)
-            .change(2, m -> m.setHealthySince(old))
-            .change(3, m -> m.setHealthySince(old))
-            .change(1, m -> m.setHealthySince(ObservedStates.NOW.minusSeconds(secondsReady)))
-            .change(1, m -> m.restarts = restarts));
+        canaryStates(secondsReady).change(1, m -> m.restarts = restarts));
+  }
+
+  static ObservedStates canaryStates(int secondsReady) {
+    var old = ObservedStates.NOW.minusSeconds(9999);
+    return healthy(3)
+        .revision("0ld0ld0ld0")
+        .revision(1, CURRENT_REVISION)
+        .change(2, m -> m.setHealthySince(old))
+        .change(3, m -> m.setHealthySince(old))
+        .change(1, m -> m.setHealthySince(ObservedStates.NOW.minusSeconds(secondsReady)));
   }
 }

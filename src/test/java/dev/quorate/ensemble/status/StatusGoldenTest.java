@@ -104,7 +104,7 @@ class StatusGoldenTest {
                     statusCase.summary(),
                     StatusCase.NOW.plusSeconds(3600)))
         .isEqualTo(status);
-    assertThat(StatusEvents.of(status, status, statusCase.summary().state(), List.of(), Set.of()))
+    assertThat(StatusEvents.of(status, status, statusCase.summary(), List.of(), Set.of()))
         .isEmpty();
   }
 

@@ -226,8 +226,7 @@ class StatusPropertiesTest {
           var once = run.status();
           var twice = new StatusComputer().compute(once, 7, run.summary(), NOW.plusSeconds(86_400));
           assertThat(twice).isEqualTo(once);
-          assertThat(StatusEvents.of(once, twice, run.summary().state(), List.of(), Set.of()))
-              .isEmpty();
+          assertThat(StatusEvents.of(once, twice, run.summary(), List.of(), Set.of())).isEmpty();
         });
   }
 
