@@ -14,7 +14,7 @@ public record PlanStatus(
                 + " zookeeper.quorate.dev/approve to this value.")
         String hash,
     @JsonPropertyDescription(
-            "Waiting, Approved, or Outdated (the annotation approves a different plan).")
+            "Waiting, Approved, or Outdated (the annotation approves a different plan, which has not finished).")
         String approval,
     @JsonPropertyDescription("Number of completed steps.") Integer done,
     @JsonPropertyDescription("The next steps, in order.") List<StepStatus> steps,

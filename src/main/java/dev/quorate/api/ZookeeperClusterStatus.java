@@ -62,7 +62,11 @@ public record ZookeeperClusterStatus(
     @JsonPropertyDescription(
             "The roles, voter and observer, for which whenDeleted: Delete is in effect. Absent if"
                 + " deleting this resource keeps all PVCs.")
-        List<String> deletesPvcsOf) {
+        List<String> deletesPvcsOf,
+    @JsonPropertyDescription(
+            "The value of the annotation zookeeper.quorate.dev/approve when no plan was last"
+                + " pending. It does not make a later plan Outdated.")
+        String previousApproval) {
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperClusterStatus> {
     Reader() {
@@ -123,6 +127,7 @@ public record ZookeeperClusterStatus(
         operator,
         estimates,
         sasl,
+        null,
         null);
   }
 
@@ -317,6 +322,7 @@ public record ZookeeperClusterStatus(
         newOperator,
         newEstimates,
         sasl,
-        newDeletesPvcsOf);
+        newDeletesPvcsOf,
+        previousApproval);
   }
 }

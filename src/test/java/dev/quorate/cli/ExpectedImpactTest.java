@@ -2,8 +2,11 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.screen.ExpectedImpact;
+import dev.quorate.cli.screen.PlanScreen;
+import dev.quorate.cli.text.ColorMode;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.zookeeper.ClientConnection;
 import java.util.List;
@@ -40,6 +43,63 @@ class ExpectedImpactTest {
     var facts = facts("waiting-for-approval");
     assertThat(ExpectedImpact.ofPlan(facts, facts.plan().orElseThrow()))
         .contains(new ExpectedImpact(70 + 2 * 30, 6500));
+  }
+
+  /** The estimate of a rolling restart includes the spec's soak time. */
+  private static ClusterFacts factsWithCanary(String steps) {
+    return ClusterFactsFixture.of("ready")
+        .withSpecField(
+            "rollout", JsonNodeFactory.instance.objectNode().put("canarySoakSeconds", 600))
+        .withStatusField(
+            "estimates",
+            "{writePauseMillis: 6500, memberRestartSeconds: 20, memberJoinSeconds: 30,"
+                + " rollingRestartSeconds: 660}")
+        .withStatusField("plan", "{hash: h, approval: Approved, steps: [%s]}".formatted(steps))
+        .facts();
+  }
+
+  private static String restart(int ordinal, String canary) {
+    return "{number: %d, action: Restart, subject: zk-%d, canary: %s},"
+        .formatted(ordinal + 1, ordinal, canary);
+  }
+
+  private static long planSeconds(ClusterFacts facts) {
+    return ExpectedImpact.ofPlan(facts, facts.plan().orElseThrow()).orElseThrow().durationSeconds();
+  }
+
+  private static String planText(ClusterFacts facts) {
+    return String.join(" ", PlanScreen.of(facts, ColorMode.PLAIN)).replaceAll(" +", " ");
+  }
+
+  @Test
+  void planIncludesWhatRemainsOfARunningCanary() {
+    var until = ClusterFactsFixture.NOW.plusSeconds(590);
+    var facts =
+        factsWithCanary(
+            restart(1, "{member: zk-0, soakSeconds: 600, until: '%s'}".formatted(until))
+                + restart(2, "null"));
+
+    assertThat(planSeconds(facts)).isEqualTo(590 + 2 * 20);
+    assertThat(planText(facts)).contains("canary: first zk-0 must stay healthy for another 9m");
+  }
+
+  @Test
+  void planIncludesAFutureCanaryOnce() {
+    var facts =
+        factsWithCanary(
+            restart(0, "null")
+                + restart(1, "{member: zk-0, soakSeconds: 600}")
+                + restart(2, "null"));
+
+    assertThat(planSeconds(facts)).isEqualTo(600 + 3 * 20);
+    assertThat(planText(facts)).contains("canary: first zk-0 must stay healthy for 10m");
+  }
+
+  @Test
+  void planWithoutACanaryDoesNotIncludeTheSoakTime() {
+    var facts = factsWithCanary(restart(0, "null") + restart(1, "null") + restart(2, "null"));
+
+    assertThat(planSeconds(facts)).isEqualTo(3 * 20);
   }
 
   @Test

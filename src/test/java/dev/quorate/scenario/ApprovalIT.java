@@ -95,9 +95,8 @@ class ApprovalIT extends EnsembleTestBase {
   @Order(3)
   void editDuringRolloutRequiresNewApproval() {
     user.apply(manifest(1800));
-    var first = awaitPlan("Outdated");
-    cluster.await(
-        () -> assertThat(user.message(ZK, "Ready")).contains("approves a different plan"));
+    var first = awaitPlan("Waiting");
+    assertThat(user.eventReasons(ZK)).doesNotContain("ApprovalOutdated");
     var follower = first.steps().getFirst().subject();
     var start = Instant.now();
     user.annotate(ZK, Labels.APPROVE, first.hash());

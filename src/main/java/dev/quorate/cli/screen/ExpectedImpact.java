@@ -1,14 +1,19 @@
 package dev.quorate.cli.screen;
 
+import dev.quorate.api.CanaryStatus;
 import dev.quorate.api.EstimatesStatus;
 import dev.quorate.api.PlanStatus;
+import dev.quorate.api.RolloutSpec;
 import dev.quorate.api.StepStatus;
+import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.Timestamps;
 import dev.quorate.zookeeper.ClientConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +53,22 @@ public record ExpectedImpact(long durationSeconds, long writePauseMillis) {
   /** Covers the steps that the plan lists, except volume expansions, which the storage paces. */
   public static Optional<ExpectedImpact> ofPlan(ClusterFacts facts, PlanStatus plan) {
     List<StepStatus> steps = Objects.requireNonNullElse(plan.steps(), List.of());
+    long canary =
+        steps.stream()
+            .flatMap(step -> Stream.ofNullable(step.canary()))
+            .mapToLong(each -> remainingSoakTime(each, facts.now()).toSeconds())
+            .sum();
     return of(facts, steps.stream().map(step -> new Step(step.action(), step.subject())).toList())
+        .map(impact ->
+            new ExpectedImpact(impact.durationSeconds() + canary, impact.writePauseMillis()))
         .filter(impact -> impact.durationSeconds() > 0);
+  }
+
+  static Duration remainingSoakTime(CanaryStatus canary, Instant now) {
+    return Optional.ofNullable(canary.until())
+        .flatMap(Timestamps::parse)
+        .map(end -> end.isAfter(now) ? Duration.between(now, end) : Duration.ZERO)
+        .orElseGet(() -> Duration.ofSeconds(Objects.requireNonNullElse(canary.soakSeconds(), 0L)));
   }
 
   private static Optional<ExpectedImpact> of(ClusterFacts facts, List<Step> steps) {
@@ -58,8 +77,7 @@ public record ExpectedImpact(long durationSeconds, long writePauseMillis) {
     return estimates(facts)
         .map(all ->
             new ExpectedImpact(
-                totalSeconds(all, steps, Math.max(1, existingMembers(facts))),
-                affectsLeader ? all.writePauseMillis() : 0));
+                totalSeconds(all, steps, facts), affectsLeader ? all.writePauseMillis() : 0));
   }
 
   /** The status also lists members that are yet to be added, and have no revision. */
@@ -67,14 +85,29 @@ public record ExpectedImpact(long durationSeconds, long writePauseMillis) {
     return (int) facts.members().stream().filter(member -> member.revision() != null).count();
   }
 
-  private static long totalSeconds(EstimatesStatus estimates, List<Step> steps, int members) {
+  private static long totalSeconds(
+      EstimatesStatus estimates, List<Step> steps, ClusterFacts facts) {
+    int members = Math.max(1, existingMembers(facts));
     long restarts = count(steps, RESTART);
     long joins = count(steps, "Add") + count(steps, REPLACE);
     long departures = count(steps, "Remove") + count(steps, REPLACE);
-    return restarts / members * estimates.rollingRestartSeconds()
+    return restarts / members * withoutCanary(estimates, members, facts)
         + restarts % members * estimates.memberRestartSeconds()
         + joins * estimates.memberJoinSeconds()
         + departures * DEPARTURE_SECONDS;
+  }
+
+  /** The estimate of a rolling restart includes the spec's soak time, which not every plan has. */
+  private static long withoutCanary(EstimatesStatus estimates, int members, ClusterFacts facts) {
+    return Optional.ofNullable(facts.resource().getSpec())
+        .map(ZookeeperClusterSpec::rollout)
+        .map(RolloutSpec::canarySoakSeconds)
+        .filter(soak -> soak > 0)
+        .map(soak ->
+            Math.max(
+                estimates.rollingRestartSeconds() - soak,
+                members * estimates.memberRestartSeconds()))
+        .orElse(estimates.rollingRestartSeconds());
   }
 
   private static long count(List<Step> steps, String action) {

@@ -1,6 +1,7 @@
 package dev.quorate.cli.screen;
 
 import dev.quorate.api.ApprovalMode;
+import dev.quorate.api.CanaryStatus;
 import dev.quorate.api.PlanStatus;
 import dev.quorate.api.RolloutSpec;
 import dev.quorate.api.StepStatus;
@@ -8,11 +9,13 @@ import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -126,8 +129,29 @@ public final class PlanScreen {
     if (step.why() != null && !step.why().isEmpty()) {
       textPage.paragraph(INDENT + " ", step.why());
     }
+    if (step.canary() != null) {
+      textPage.paragraph(INDENT + " ", "canary: " + describe(step.canary()));
+    }
     if (step.quorum() != null) {
       textPage.paragraph(INDENT + " ", "quorum: " + step.quorum());
     }
+  }
+
+  private String describe(CanaryStatus canary) {
+    var remaining = ExpectedImpact.remainingSoakTime(canary, facts.now());
+    boolean hasRegressed =
+        facts
+            .condition(ConditionType.STALLED)
+            .filter(stalled -> Reason.CANARY_REGRESSED.text().equals(stalled.reason()))
+            .isPresent();
+    if (hasRegressed || remaining.isZero()) {
+      return "%s has not passed, so this step waits. To find out why: %s"
+          .formatted(canary.member(), commandHints.doctor());
+    }
+    return "first %s must stay healthy for %s%s"
+        .formatted(
+            canary.member(),
+            canary.until() == null ? "" : "another ",
+            HumanFormat.duration(remaining));
   }
 }

@@ -3,6 +3,8 @@ package dev.quorate.ensemble.plan;
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Reason;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,13 +18,22 @@ import java.util.stream.Stream;
  *     subject does not exist yet
  * @param description the reason for the operation, for display
  * @param quorumImpact the state of the quorum before, during and after the operation
+ * @param canary the canary that must pass first
  */
 public record PendingStep(
     Kind kind,
     String subject,
     Optional<String> fingerprint,
     String description,
-    QuorumImpact quorumImpact) {
+    QuorumImpact quorumImpact,
+    Optional<Canary> canary) {
+
+  /**
+   * The canary for which a step waits.
+   *
+   * @param end when the soak time ends; empty until the canary is ready
+   */
+  public record Canary(String pod, Duration soakTime, Optional<Instant> end) {}
 
   /** The kind of operation. The text values are part of the API. */
   public enum Kind {
@@ -66,18 +77,25 @@ public record PendingStep(
     var kind = Kind.of(action, disruption.stage().reason());
     if (action instanceof Action.GrowClaim grow) {
       var fingerprint = Optional.of(Fingerprint.of(grow.uid() + " " + grow.to()));
-      return new PendingStep(kind, grow.pvc(), fingerprint, action.message(), quorumImpact);
+      return new PendingStep(
+          kind, grow.pvc(), fingerprint, action.message(), quorumImpact, Optional.empty());
     }
     var member = action.onlyMember().orElseThrow();
     var fingerprint =
         input.pod(member).filter(_ -> kind != Kind.ADD).map(PodFacts::uid).map(Fingerprint::of);
     return new PendingStep(
-        kind, input.podName(member), fingerprint, action.message(), quorumImpact);
+        kind, input.podName(member), fingerprint, action.message(), quorumImpact, Optional.empty());
   }
 
   /** Returns a copy that includes the quorum impact of the next action of the same operation. */
   public PendingStep followedBy(QuorumImpact next) {
-    return new PendingStep(kind, subject, fingerprint, description, quorumImpact.followedBy(next));
+    return new PendingStep(
+        kind, subject, fingerprint, description, quorumImpact.followedBy(next), canary);
+  }
+
+  public PendingStep waitingFor(Canary first) {
+    return new PendingStep(
+        kind, subject, fingerprint, description, quorumImpact, Optional.of(first));
   }
 
   public boolean isStartedBy(PlanInput input, RuleResult.Disrupt disruption) {

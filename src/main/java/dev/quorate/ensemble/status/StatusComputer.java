@@ -101,7 +101,8 @@ public final class StatusComputer {
         Estimates.of(input, Optional.ofNullable(previous).map(ZookeeperClusterStatus::estimates))
             .orElse(null),
         SaslStatuses.of(input, previous).orElse(null),
-        previous == null ? null : previous.deletesPvcsOf());
+        previous == null ? null : previous.deletesPvcsOf(),
+        PlanStatusMapper.previousApproval(input, before).orElse(null));
   }
 
   /** Computes the status of an ensemble without destructive requests. */

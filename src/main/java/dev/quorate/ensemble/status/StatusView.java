@@ -35,6 +35,7 @@ record StatusView(
     List<MemberStatus> members,
     Optional<RolloutStatus> rollout,
     Optional<PlanStatus> plan,
+    Optional<String> previousApproval,
     List<BlockedStatus> blocked,
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories) {
@@ -56,6 +57,7 @@ record StatusView(
         withoutNulls(stored.map(ZookeeperClusterStatus::members)),
         stored.map(ZookeeperClusterStatus::rollout),
         stored.map(ZookeeperClusterStatus::plan),
+        stored.map(ZookeeperClusterStatus::previousApproval),
         withoutNulls(stored.map(ZookeeperClusterStatus::blocked)),
         withoutNulls(stored.map(ZookeeperClusterStatus::problems)),
         withoutNulls(stored.map(ZookeeperClusterStatus::advisories)));

@@ -82,6 +82,50 @@ class PendingStepsTest {
   }
 
   @Test
+  void secondVoterWaitsForTheFirstAsItsCanary() {
+    var plan = pendingSteps(three().requireApproval().canary(600), outdatedExcept());
+
+    assertThat(plan.steps())
+        .extracting(PendingStep::canary)
+        .containsExactly(
+            Optional.empty(),
+            Optional.of(new PendingStep.Canary("zk-0", Duration.ofMinutes(10), Optional.empty())),
+            Optional.empty());
+    assertThat(plan.hash())
+        .isEqualTo(pendingSteps(three().requireApproval(), outdatedExcept()).hash());
+  }
+
+  @Test
+  void runningCanaryIsListedUntilItPassesOrIsAccepted() {
+    assertThat(canaries(canaryReadyFor(10)))
+        .containsExactly(
+            new PendingStep.Canary(
+                "zk-0", Duration.ofMinutes(10), Optional.of(NOW.plusSeconds(590))));
+    assertThat(canaries(canaryReadyFor(600))).isEmpty();
+    assertThat(canaries(canaryReadyFor(10).change(1, m -> m.canaryAccepted = true))).isEmpty();
+  }
+
+  @Test
+  void rollbackAndRestartRequestHaveNoCanary() {
+    assertThat(canaries(canaryReadyFor(10_000).change(1, m -> m.restarts = 1))).isEmpty();
+    assertThat(canaries(outdatedExcept(1, 2, 3).restartRequested(1).restartRequested(3))).isEmpty();
+  }
+
+  /** The other members have been ready for 9,999 seconds. */
+  private static ObservedStates canaryReadyFor(int seconds) {
+    return outdatedExcept(1)
+        .change(1, m -> m.setHealthySince(NOW.minusSeconds(seconds)))
+        .change(2, m -> m.setHealthySince(NOW.minusSeconds(9999)))
+        .change(3, m -> m.setHealthySince(NOW.minusSeconds(9999)));
+  }
+
+  private List<PendingStep.Canary> canaries(ObservedStates states) {
+    return pendingSteps(three().requireApproval().canary(600), states).steps().stream()
+        .flatMap(step -> step.canary().stream())
+        .toList();
+  }
+
+  @Test
   void addingMembersShowsTheNewQuorumSize() {
     assertThat(describe(pendingSteps(Ensembles.of(5).requireApproval(), outdatedExcept(1, 2, 3))))
         .containsExactly(

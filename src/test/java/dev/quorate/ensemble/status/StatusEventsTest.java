@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StatusEventsTest {
   private static final Violation FOUR = new Violation("spec.replicas", "4 is even", "write 3 or 5");
@@ -273,6 +275,50 @@ class StatusEventsTest {
   }
 
   @Test
+  void acceptedCanaryIsNotReportedAsPassed() {
+    var accepted = RolloutStatusCases.canaryStates(9).change(1, m -> m.canaryAccepted = true);
+
+    assertThat(
+            canaryEvents(ReconcileSummaries.planned(Ensembles.of(3).canary(600).build(), accepted)))
+        .singleElement()
+        .asString()
+        .startsWith("Normal CanaryAccepted zk-0:")
+        .contains("zookeeper.quorate.dev/canary=accepted");
+  }
+
+  @Test
+  void canaryThatTheSpecHasSwitchedOffIsNotReportedAsPassed() {
+    assertThat(canaryEvents(RolloutStatusCases.canary(0, 9, 0)))
+        .singleElement()
+        .asString()
+        .startsWith("Normal CanaryAccepted zk-0:")
+        .contains("spec.rollout.canarySoakSeconds");
+  }
+
+  /** The earlier check of the members' readiness takes the canary's place among the blockers. */
+  @ParameterizedTest
+  @ValueSource(ints = {9, 700})
+  void canaryHasNotPassedWhileAnUnreadyMemberHidesItsCheck(int secondsReady) {
+    var states = RolloutStatusCases.canaryStates(secondsReady).podNotReady(2).podNotReady(3);
+
+    assertThat(
+            canaryEvents(ReconcileSummaries.planned(Ensembles.of(3).canary(600).build(), states)))
+        .isEmpty();
+  }
+
+  /**
+   * Returns the events about the canary if this reconciliation follows one during its soak time.
+   */
+  private static List<String> canaryEvents(ReconcileSummary next) {
+    return ReconcileSequence.startingAfter(RolloutStatusCases.canary(600, 5, 0))
+        .reconcile(next)
+        .events()
+        .stream()
+        .filter(event -> event.contains(" Canary"))
+        .toList();
+  }
+
+  @Test
   void regressedCanaryIsReportedOnceAndDoesNotPassAfterRevert() {
     var sequence =
         ReconcileSequence.startingAfter(RolloutStatusCases.canary(60, 10, 0))
@@ -345,7 +391,13 @@ class StatusEventsTest {
 
   @Test
   void nullPreviousStatusCausesNoEvents() {
-    assertThat(StatusEvents.of(null, status(healthy(3)), healthy(3).build(), List.of(), Set.of()))
+    assertThat(
+            StatusEvents.of(
+                null,
+                status(healthy(3)),
+                ReconcileSummaries.threeVoters(healthy(3)),
+                List.of(),
+                Set.of()))
         .isEmpty();
   }
 
@@ -383,6 +435,25 @@ class StatusEventsTest {
         .anyMatch(event ->
             event.startsWith(
                 "Normal ApprovalOutdated : The approval does not match the current plan"));
+  }
+
+  @Test
+  void approvalOfAFinishedPlanDoesNotMakeTheNextOneOutdated() {
+    var outdatedPods = healthy(3).revision("0ld0ld0ld0");
+    var sequence =
+        serving()
+            .reconcile(withApproval(healthy(3), "finished"))
+            .reconcile(withApproval(outdatedPods, "finished"))
+            .reconcile(withApproval(healthy(3).electing(), "finished"))
+            .reconcile(withApproval(outdatedPods, "finished"));
+
+    assertThat(sequence.status().plan().approval()).isEqualTo("Waiting");
+    assertThat(sequence.headlines())
+        .contains("Normal PlanPublished")
+        .doesNotContain("Normal ApprovalOutdated");
+
+    sequence.reconcile(withApproval(outdatedPods, "mistyped"));
+    assertThat(sequence.status().plan().approval()).isEqualTo("Outdated");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.QuorumImpact;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.restart.CanaryCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,13 +45,29 @@ record PlanSimulator(List<PlanningRule> rules) {
       }
       var impact = QuorumImpact.of(simulatedInput, action.get(), after.get().toPlanInput());
       if (result instanceof RuleResult.Disrupt disruption) {
-        steps.add(PendingStep.of(simulatedInput, disruption, impact));
+        var step = PendingStep.of(simulatedInput, disruption, impact);
+        boolean hasCanary = steps.stream().anyMatch(earlier -> earlier.canary().isPresent());
+        steps.add(hasCanary ? step : withCanary(step, disruption, input, simulatedInput));
       } else if (!steps.isEmpty()) {
         steps.add(steps.removeLast().followedBy(impact));
       }
       simulated = after.get();
     }
     return List.copyOf(steps);
+  }
+
+  /** The simulation skips all delays, so it predicts the canary separately. */
+  private static PendingStep withCanary(
+      PendingStep step, RuleResult.Disrupt disruption, PlanInput input, PlanInput simulated) {
+    boolean getsNewPod =
+        step.kind() == PendingStep.Kind.RESTART || step.kind() == PendingStep.Kind.REPLACE;
+    return disruption
+        .action()
+        .onlyMember()
+        .filter(_ -> getsNewPod)
+        .flatMap(member -> CanaryCheck.predict(input, simulated, member))
+        .map(step::waitingFor)
+        .orElse(step);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner.restart;
 
 import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
@@ -51,6 +52,35 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
   /** Returns the reason why {@code next} must wait for the canary. */
   public static Optional<Blocker> findBlocker(PlanInput input, MemberId next) {
     return findFor(input, next).flatMap(CanaryCheck::findBlocker);
+  }
+
+  /**
+   * Returns the canary that a predicted restart of {@code next} would wait for.
+   *
+   * @param predicted the state that the plan's earlier steps will have led to
+   */
+  public static Optional<PendingStep.Canary> predict(
+      PlanInput input, PlanInput predicted, MemberId next) {
+    if (soakTime(input).isZero()
+        || !predicted.committedConfig().voters().contains(next)
+        || predicted.runsDesiredRevision(predicted.state().member(next))) {
+      return Optional.empty();
+    }
+    if (voters(input).anyMatch(input::runsDesiredRevision)) {
+      return input
+          .pod(next)
+          .flatMap(_ -> findFor(input, next))
+          .filter(running -> running.findBlocker().isPresent())
+          .map(running -> {
+            var end = running.pod().readiness().readySince().map(_ -> running.soakEnd());
+            return new PendingStep.Canary(running.podName(), soakTime(input), end);
+          });
+    }
+    return voters(predicted)
+        .filter(predicted::runsDesiredRevision)
+        .findFirst()
+        .map(first ->
+            new PendingStep.Canary(input.podName(first.id()), soakTime(input), Optional.empty()));
   }
 
   Instant soakEnd() {
