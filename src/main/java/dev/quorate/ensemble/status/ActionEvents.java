@@ -120,8 +120,7 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
       case Action.CreateSuperuser _ -> reportRecreatedSuperuser();
       case Action.AdvanceCaRotation _ ->
           events.add(
-              Reason.CHANGING_AUTHORITIES,
-              "Advanced the CA rotation to its next step; see the Encrypted condition");
+              Reason.CHANGING_AUTHORITIES, "Advanced the CA rotation; see the Encrypted condition");
       case Action.AnnotatePvc annotate
           when steadyState && annotate.annotations().containsKey(Labels.FORMED) ->
           reportRepaired("The operator's annotation on PVC " + annotate.pvc());
