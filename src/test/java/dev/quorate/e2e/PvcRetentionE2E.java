@@ -121,6 +121,22 @@ class PvcRetentionE2E extends NodeTestBase {
   }
 
   @Order(4)
+  @ParameterizedTest
+  @ValueSource(strings = {"background", "foreground"})
+  void ensembleThatIsDeletedAndAppliedAgainAtOnceStartsEmpty(String cascade) throws Exception {
+    var deleted = zk.livePvcs();
+
+    kubectl("delete", "zkc", "zk", "--cascade=" + cascade);
+    startWithDelete();
+
+    assertThat(zk.livePvcs()).hasSize(4).doesNotContainAnyElementsOf(deleted);
+    try (var client = env.newClient("zk-client")) {
+      assertThat(client.checkExists().forPath(ZNODE)).isNull();
+      client.create().forPath(ZNODE);
+    }
+  }
+
+  @Order(5)
   @Test
   void deleteRemovesPvcsWithoutAPodButNotThoseOfObserversThatRetain() {
     zk.patchSpec(
@@ -138,7 +154,7 @@ class PvcRetentionE2E extends NodeTestBase {
     assertThat(zk.livePvcs()).hasSize(2);
   }
 
-  @Order(5)
+  @Order(6)
   @Test
   void deleteRemovesAllPvcs() {
     zk.delete();

@@ -17,6 +17,7 @@ public final class LiveObjectBuilder {
   private boolean managed = true;
   private Optional<String> controllerUid = Optional.empty();
   private Optional<String> controllerName = Optional.empty();
+  private Optional<String> clusterOwnerUid = Optional.empty();
   private Optional<String> clusterIp = Optional.empty();
   private Optional<RestoreTrialFacts> restoreTrial = Optional.empty();
   private Set<LiveObject.Flag> flags = Set.of();
@@ -54,6 +55,11 @@ public final class LiveObjectBuilder {
     return this;
   }
 
+  public LiveObjectBuilder ownedByCluster(String clusterUid) {
+    clusterOwnerUid = Optional.of(clusterUid);
+    return this;
+  }
+
   public LiveObjectBuilder clusterIp(Optional<String> value) {
     clusterIp = value;
     return this;
@@ -88,6 +94,7 @@ public final class LiveObjectBuilder {
         managed,
         controllerUid,
         controllerName,
+        clusterOwnerUid,
         /* terminating= */ false,
         clusterIp,
         restoreTrial,

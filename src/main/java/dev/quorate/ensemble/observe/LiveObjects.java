@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.observe;
 
+import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ServerConfig;
 import dev.quorate.model.Labels;
@@ -104,6 +105,12 @@ public final class LiveObjects {
         labels.entrySet().containsAll(Labels.clusterSelector(cluster).entrySet()),
         controller.map(OwnerReference::getUid),
         controller.map(OwnerReference::getName),
+        meta.getOwnerReferences().stream()
+            .filter(o ->
+                HasMetadata.getKind(ZookeeperCluster.class).equals(o.getKind())
+                    && o.getApiVersion().startsWith(Labels.GROUP + "/"))
+            .map(OwnerReference::getUid)
+            .findFirst(),
         meta.getDeletionTimestamp() != null,
         address,
         object instanceof Pod pod && !labels.containsKey(Labels.ROLE)

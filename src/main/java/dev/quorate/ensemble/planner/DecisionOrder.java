@@ -101,7 +101,11 @@ final class DecisionOrder {
   /** Step 1: conflicts that make even the ordinary objects of an ensemble unsafe to apply. */
   private static final List<Named<Function<PlanInput, List<Blocker>>>> PRECONDITIONS =
       List.of(
-          // First, because the other checks identify the PVCs by the server IDs in the spec.
+          // First, because the other checks would judge data that is about to be deleted.
+          new Named<>(
+              "NameConflictCheck.findPvcsOfDeletedCluster",
+              input -> NameConflictCheck.findPvcsOfDeletedCluster(input.ensemble(), input.state())),
+          // Next, because the other checks identify the PVCs by the server IDs in the spec.
           new Named<>("RetainedDataCheck", RetainedDataCheck::findBlockers),
           new Named<>(
               "RestoreConflictCheck",

@@ -10,6 +10,7 @@ import java.util.Set;
  *
  * @param managed whether the object has this ensemble's labels
  * @param controllerUid UID of the controller owner; empty if the object has none
+ * @param clusterOwnerUid UID of the {@code ZookeeperCluster} among its owners, controller or not
  * @param clusterIp the cluster IP, for a Service that has one
  * @param restoreTrial the result so far, for a pod that checks a backup before a restore
  * @param staleAddressUser a pod of another ensemble that still expects one of its own members at
@@ -26,6 +27,7 @@ public record LiveObject(
     boolean managed,
     Optional<String> controllerUid,
     Optional<String> controllerName,
+    Optional<String> clusterOwnerUid,
     boolean terminating,
     Optional<String> clusterIp,
     Optional<RestoreTrialFacts> restoreTrial,

@@ -8,6 +8,7 @@ import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.SourceServerStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.OpenAdvisory;
 import dev.quorate.model.Ensemble;
@@ -149,9 +150,15 @@ public final class StatusComputer {
     if (before.formed().isPresent() && plan.stage().reason() != Reason.EPHEMERAL_DATA_LOST) {
       return before.formed();
     }
-    return mayStillRestore(planned)
+    return mayStillRestore(planned) || waitsForDeletedCluster(plan)
         ? Optional.empty()
         : plan.formedVersion().map(version -> new FormedStatus(version, Timestamps.format(now)));
+  }
+
+  /** The members and PVCs are then those of that cluster, and may disappear with it. */
+  private static boolean waitsForDeletedCluster(Plan plan) {
+    return plan.outcome() == Plan.Outcome.PRECONDITION_FAILED
+        && plan.stage().reason() == Reason.CREATING_ENSEMBLE;
   }
 
   /**

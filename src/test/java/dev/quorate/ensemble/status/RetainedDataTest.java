@@ -15,6 +15,7 @@ import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,30 @@ class RetainedDataTest {
     var states = ObservedStates.withNames(adopted.names()).emptyPvc(1).object(logPvc(0));
 
     assertRefused(adopted, states, "with spec.storage.log");
+  }
+
+  /** The pods of the deleted resource may still serve, and its PVCs still have their records. */
+  @Test
+  void dataThatIsDeletedWithAnEarlierResourceDoesNotCountAsFormed() {
+    var doomed = new LiveObjectBuilder("PersistentVolumeClaim", "data-zk-0").ownedByCluster("gone");
+
+    for (var states : List.of(retained(1, 2, 3), ObservedStates.healthy(3))) {
+      var status = status(WITHOUT_LOG, states.object(doomed.build()));
+
+      assertThat(status.formed()).isNull();
+      assertThat(status.blocked().getFirst().message())
+          .contains("data-zk-0", "whenDeleted: Delete");
+      assertThat(new PlannerFixture().plan(WITHOUT_LOG, states).actions()).isEmpty();
+    }
+  }
+
+  @Test
+  void pvcsThatThisResourceOwnsAreUsed() {
+    var own =
+        new LiveObjectBuilder("PersistentVolumeClaim", "data-zk-0")
+            .ownedByCluster(WITHOUT_LOG.owner().uid());
+
+    assertStarts(WITHOUT_LOG, retained(1, 2, 3).object(own.build()));
   }
 
   /** For example, the deleted resource's StatefulSet still existed at the first reconciliation. */

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,32 @@ public final class NameConflictCheck {
     return desired.stream()
         .flatMap(d -> state.findObject(d.getKind(), d.getMetadata().getName()).stream())
         .flatMap(live -> findConflict(ensemble, live).stream())
+        .toList();
+  }
+
+  /**
+   * Waits for the PVCs that Kubernetes deletes with an earlier resource of this name. Their records
+   * and their pods would tell the new ensemble that it has formed, so it would never start empty.
+   */
+  public static List<Blocker> findPvcsOfDeletedCluster(Ensemble ensemble, ObservedState state) {
+    var uid = Optional.of(ensemble.owner().uid());
+    boolean hasMembers =
+        state
+            .findObject("StatefulSet", ensemble.names().votersStatefulSet())
+            .filter(set -> set.controllerUid().equals(uid))
+            .isPresent();
+    return state.objects().stream()
+        .filter(object -> !hasMembers && object.kind().equals("PersistentVolumeClaim"))
+        .filter(pvc -> pvc.clusterOwnerUid().isPresent() && !pvc.clusterOwnerUid().equals(uid))
+        .map(LiveObject::name)
+        .min(Comparator.naturalOrder())
+        .map(name ->
+            Blocker.of(
+                Reason.CREATING_ENSEMBLE,
+                ("PVC %s still belongs to a deleted ZookeeperCluster of the same name, which had"
+                        + " whenDeleted: Delete; waiting for Kubernetes to delete it")
+                    .formatted(name)))
+        .stream()
         .toList();
   }
 
