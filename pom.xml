@@ -560,7 +560,7 @@
               <useIncrementalCompilation>false</useIncrementalCompilation>
               <compileSourceRoots><root>${project.basedir}/src/member/java</root></compileSourceRoots>
               <outputDirectory>${project.build.outputDirectory}/META-INF/member-extension</outputDirectory>
-              <excludes><exclude>**/sync/**</exclude></excludes>
+              <excludes><exclude>**/sync/**</exclude><exclude>**/logging/**</exclude></excludes>
             </configuration>
           </execution>
           <!-- The part of the extension that every member loads, also on Java 8. -->
@@ -573,7 +573,7 @@
               <useIncrementalCompilation>false</useIncrementalCompilation>
               <compileSourceRoots><root>${project.basedir}/src/member/java</root></compileSourceRoots>
               <outputDirectory>${project.build.outputDirectory}/META-INF/member-extension</outputDirectory>
-              <includes><include>**/sync/*.java</include></includes>
+              <includes><include>**/sync/*.java</include><include>**/logging/*.java</include></includes>
             </configuration>
           </execution>
         </executions>

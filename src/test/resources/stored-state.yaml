@@ -983,6 +983,12 @@
       writers: [client-port.sh]
       readers: [probe.sh, tools.sh]
       ifLost: The readiness probe fails until the next start.
+    - name: quorate-log-level
+      object: run directory
+      meaning: The folder for the requests of `kubectl zk log-level`, and the server's responses.
+      writers: [start.sh, LogLevelRequests, log-level.sh]
+      readers: [LogLevelRequests, log-level.sh]
+      ifLost: The command reports that the member needs a restart.
     - name: quorate-relays-client-port
       object: run directory
       meaning: The relay has the client port on localhost.

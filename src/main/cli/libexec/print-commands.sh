@@ -7,6 +7,7 @@ explain	Explain a problem, alert, reason, condition or member state
 top	Show the load and the busiest clients
 clients	List connected and missing clients
 query	Print the metrics or settings of one member
+log-level	Log more for a limited time, without a restart
 tree	Show, search and measure znodes
 shell	Run the ZooKeeper shell (zkCli.sh)
 port-forward	Forward a local port to an ensemble

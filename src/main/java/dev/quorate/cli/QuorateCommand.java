@@ -25,6 +25,7 @@ import dev.quorate.cli.command.inspect.ClientsCommand;
 import dev.quorate.cli.command.inspect.ConsoleCommand;
 import dev.quorate.cli.command.inspect.DoctorCommand;
 import dev.quorate.cli.command.inspect.ExplainCommand;
+import dev.quorate.cli.command.inspect.LogLevelCommand;
 import dev.quorate.cli.command.inspect.QueryCommand;
 import dev.quorate.cli.command.inspect.SizingCommand;
 import dev.quorate.cli.command.inspect.StatusCommand;
@@ -72,6 +73,7 @@ final class QuorateCommand {
           new Subcommand(TopCommand.class, TopCommand::new),
           new Subcommand(ClientsCommand.class, ClientsCommand::new),
           new Subcommand(QueryCommand.class, QueryCommand::new),
+          new Subcommand(LogLevelCommand.class, LogLevelCommand::new),
           new Subcommand(TreeCommand.class, TreeCommand::new),
           new Subcommand(ShellCommand.class, ShellCommand::new),
           new Subcommand(PortForwardCommand.class, PortForwardCommand::new),

@@ -44,6 +44,7 @@ readonly READY_TIME=$QUORATE_RUN_DIR/quorate-reported-ready # the time of the la
 readonly EXITING_MARKER=$QUORATE_RUN_DIR/quorate-exiting
 readonly SNAPSHOT_PROBLEMS=$QUORATE_RUN_DIR/quorate-unreadable-snapshots
 readonly EXTENSION_JAR=$QUORATE_RUN_DIR/quorate-extension.jar
+readonly LOG_LEVEL_REQUESTS=$QUORATE_RUN_DIR/quorate-log-level
 readonly JAAS_COPY=$QUORATE_RUN_DIR/quorate-jaas.conf
 readonly TLS_COPIES=$QUORATE_RUN_DIR/quorate-tls
 readonly TOOL_CONFIG=$QUORATE_RUN_DIR/quorate-tools

@@ -496,6 +496,7 @@ main() {
   trap 'command_failed $LINENO' ERR
   trap 'say "stopped before the server was started"; exit 143' TERM INT
   read_environment
+  mkdir -p "$LOG_LEVEL_REQUESTS" || true # this early, because the CLI takes a member without it for one of an earlier release
   if [[ -r $QUORATE_SUPERUSER_DIR/digest ]]; then
     digest=$(<"$QUORATE_SUPERUSER_DIR/digest")
   fi

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the CLI commands against the in-process API server, including their error cases. */
@@ -114,6 +115,22 @@ class CliCommandsTest {
         .contains("zk in default", "MEMBER", "missing")
         .contains("zk-0, zk-1: exec failed: 403 Forbidden")
         .contains("Warning MemberMissing (zk-2)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TRACE, LEVEL must be DEBUG or INFO. For TRACE",
+    "off, LEVEL must be DEBUG or INFO. For OFF",
+    "DEBUG --duration=1h1s, between 1s and 1h",
+    "DEBUG --duration=500ms, between 1s and 1h",
+    "DEBUG --duration=10, is not a duration",
+    "DEBUG --logger=org.*, is not a logger name",
+    "DEBUG --member=0, needs get and create on pods/exec",
+    "DEBUG --member=7, zk has no member zk-7",
+    "DEBUG --member=2, zk-2 currently has no pod"
+  })
+  void logLevelExplainsWhyNothingChanged(String arguments, String message) {
+    assertFailsWith(cliRunner.run(("log-level zk " + arguments).split(" ", -1)), message);
   }
 
   @Test

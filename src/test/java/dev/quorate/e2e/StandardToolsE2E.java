@@ -28,6 +28,31 @@ class StandardToolsE2E extends NodeTestBase {
     setUpInNamespace(NAMESPACE);
     zk.apply(TestEnvironment.threeMemberManifest());
     zk.awaitReady();
+    for (var subresource : new String[] {"portforward", "exec"}) {
+      kubectl(
+          "create",
+          "role",
+          subresource,
+          "--verb=get,list,create",
+          "--resource=pods,zookeeperclusters.zookeeper.quorate.dev,pods/" + subresource);
+      kubectl(
+          "create", "rolebinding", subresource, "--role=" + subresource, "--user=" + subresource);
+    }
+  }
+
+  /** Returns the CLI of a user who has only one way to reach the pods. */
+  private CliRunner cliWithOnly(String subresource, Path folder) throws IOException {
+    var kubeconfig = Files.copy(cluster.kubeconfig(), folder.resolve(subresource));
+    var user =
+        cluster.kubectl("config", "view", "--minify", "-o", "jsonpath={.users[0].name}").strip();
+    cluster.kubectl(
+        "--kubeconfig=" + kubeconfig,
+        "config",
+        "set",
+        "users.%s.act-as".formatted(user),
+        subresource);
+
+    return CliRunner.using(kubeconfig);
   }
 
   @Test
@@ -46,31 +71,33 @@ class StandardToolsE2E extends NodeTestBase {
   @Order(2)
   void cliNeedsOnlyOneOfPortForwardAndExec(@TempDir Path folder) throws IOException {
     for (var subresource : new String[] {"portforward", "exec"}) {
-      kubectl(
-          "create",
-          "role",
-          subresource,
-          "--verb=get,list,create",
-          "--resource=pods,zookeeperclusters.zookeeper.quorate.dev,pods/" + subresource);
-      kubectl(
-          "create", "rolebinding", subresource, "--role=" + subresource, "--user=" + subresource);
-      var kubeconfig = Files.copy(cluster.kubeconfig(), folder.resolve(subresource));
-      var user =
-          cluster.kubectl("config", "view", "--minify", "-o", "jsonpath={.users[0].name}").strip();
-      cluster.kubectl(
-          "--kubeconfig=" + kubeconfig,
-          "config",
-          "set",
-          "users.%s.act-as".formatted(user),
-          subresource);
-
-      var cli = CliRunner.using(kubeconfig);
+      var cli = cliWithOnly(subresource, folder);
       await(() ->
           assertThat(cli.run("status", "zk", "-n", NAMESPACE, "-o", "json").out())
               .contains("\"LEADER\"")
               .doesNotContain("failed"));
       assertThat(cli.run("tree", "zk", "-n", NAMESPACE, "/").out()).contains("zookeeper");
     }
+  }
+
+  @Test
+  @Order(2)
+  void logLevelNeedsExecAndEndsWithoutARestart(@TempDir Path folder) throws IOException {
+    var before = zk.podFingerprints();
+    String[] command = {"log-level", "zk", "DEBUG", "--duration=5s", "-n", NAMESPACE};
+
+    var denied = cliWithOnly("portforward", folder).run(command);
+    assertThat(denied.exitCode()).isEqualTo(2);
+    assertThat(denied.err()).contains("zk-0: Permission denied", "pods/exec");
+    assertThat(kubectl("logs", "zk-0")).doesNotContain("log-level", " DEBUG ");
+
+    var output = cliWithOnly("exec", folder).run(command);
+    assertThat(output.exitCode()).as("%s", output).isZero();
+    assertThat(output.out()).hasLineCount(3);
+    await(() ->
+        assertThat(kubectl("logs", "zk-0"))
+            .containsSubsequence("enabled DEBUG", " DEBUG [", "levels of the spec apply again"));
+    assertThat(zk.podFingerprints()).isEqualTo(before);
   }
 
   /** {@code dev/check-all applications} installs kazoo in {@code target/kazoo}. */

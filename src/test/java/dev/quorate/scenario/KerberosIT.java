@@ -2,13 +2,17 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.CliRunner;
 import dev.quorate.model.Labels;
 import dev.quorate.model.SecretData;
 import dev.quorate.testing.Kdc;
 import dev.quorate.testing.Manifests;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Map;
+import javax.security.auth.kerberos.KerberosPrincipal;
+import javax.security.auth.kerberos.KeyTab;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -114,6 +118,25 @@ class KerberosIT extends EnsembleTestBase {
     kdc.changePassword(PRINCIPAL, NEXT_PASSWORD);
     assertThat(orders.zkCli("whoami")).containsPattern("(?m)^sasl: orders$");
     assertThat(liveMembers.takeFingerprint()).isEqualTo(member);
+  }
+
+  @Test
+  @Order(7)
+  void debugLogOfALoginShowsNoKey() throws Exception {
+    var output = CliRunner.using(cluster.local().kubeconfig()).run("log-level", ZK, "DEBUG");
+    assertThat(output.exitCode()).as("%s", output).isZero();
+
+    assertThat(orders.zkCli("whoami")).containsPattern("(?m)^sasl: orders$");
+
+    var log = DebugLog.of(liveMembers.log("zk-0"));
+    log.assertShowsNoProblem();
+    log.assertLacks(NEXT_PASSWORD);
+    var principal = new KerberosPrincipal(PRINCIPAL);
+    var keytab = Base64.getDecoder().decode(memberCredentials().get("keytab"));
+    var file = Files.write(orders.path("keytab-of-member"), keytab).toFile();
+    assertThat(KeyTab.getUnboundInstance(file).getKeys(principal))
+        .isNotEmpty()
+        .allSatisfy(key -> log.assertLacks(key.getEncoded()));
   }
 
   private void awaitKeytabRejected() {

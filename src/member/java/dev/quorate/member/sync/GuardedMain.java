@@ -1,5 +1,6 @@
 package dev.quorate.member.sync;
 
+import dev.quorate.member.logging.LogLevelRequests;
 import java.io.IOException;
 import java.util.Set;
 import javax.security.sasl.SaslException;
@@ -44,6 +45,7 @@ public final class GuardedMain extends QuorumPeerMain {
    */
   public static void main(String[] args) {
     String configFile = args[args.length - 1];
+    LogLevelRequests.start();
     Set<String> problems = CompatibilityCheck.findProblems();
     if (problems.isEmpty()) {
       ServiceUtils.requestSystemExit(run(configFile).getValue());

@@ -41,6 +41,8 @@ public record MemberScripts(
           "dev/quorate/member/SaslProvider",
           "dev/quorate/member/ServiceTicket",
           "dev/quorate/member/SessionsCommand",
+          "dev/quorate/member/logging/LogLevelRequests",
+          "dev/quorate/member/logging/VerboseFilter",
           "dev/quorate/member/sync/AppliedOrder",
           "dev/quorate/member/sync/CompatibilityCheck",
           "dev/quorate/member/sync/ConnectionLimits",
