@@ -2,11 +2,14 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
+import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.LastChange;
 import dev.quorate.cli.cluster.ObservedLease;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.screen.ClusterCheckup;
+import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.DoctorReport;
 import dev.quorate.cli.screen.DoctorScreen;
 import dev.quorate.cli.screen.NotReady;
@@ -42,6 +45,8 @@ class ClusterCheckupTest {
         List.of(),
         List.of(),
         Optional.empty(),
+        List.of(),
+        List.of(),
         ClusterFactsFixture.NOW);
   }
 
@@ -73,6 +78,8 @@ class ClusterCheckupTest {
             List.of(),
             List.of(),
             Optional.empty(),
+            List.of(),
+            List.of(),
             ClusterFactsFixture.NOW);
 
     assertThat(checkup.isClear()).isFalse();
@@ -306,5 +313,54 @@ class ClusterCheckupTest {
     cluster.withProblem(problem.formatted("zk-1", 8));
 
     assertThat(doctor(cluster)).contains("(zk-0, zk-1)", "memory: 8Gi").doesNotContain("2Gi");
+  }
+
+  private static ClusterFactsFixture withUnprotectedZnode(String reason, String message) {
+    var gap = new Condition("Protected", "False", reason, message, "2026-07-01T12:00:00Z", 1L);
+    return ClusterFactsFixture.of("ready")
+        .healthy()
+        .withApplication(
+            new ApplicationSummary(
+                "shop", "zkznode/orders", "/orders", true, "ZnodeReady", null, gap));
+  }
+
+  @Test
+  void znodeThatIsNotReadyIsAProblem() {
+    var facts = ClusterFactsFixture.of("ready").healthy().withApplications().facts();
+    var checkup = ClusterCheckup.of(facts, HEALTHY_OPERATOR);
+
+    assertThat(checkup.isClear()).isFalse();
+    assertThat(DoctorScreen.of(checkup, ColorMode.PLAIN))
+        .contains("zk in ns: 1 problem", "zkznode/late in shop: PathTaken");
+    assertThat(DoctorReport.of(checkup).applications())
+        .extracting(ApplicationSummary::resource)
+        .containsExactly("zkznode/late");
+  }
+
+  @Test
+  void remainingAccessIsAProblemInStatusAndDoctorWithItsCommand() {
+    var command =
+        "kubectl annotate --overwrite zkznode orders -n shop zookeeper.quorate.dev/revoke-users=a.shop,b.shop";
+    var facts = withUnprotectedZnode("UngrantedAccess", "to end it, run: " + command).facts();
+    var checkup = ClusterCheckup.of(facts, HEALTHY_OPERATOR);
+
+    assertThat(checkup.isClear()).isFalse();
+    assertThat(DoctorScreen.of(checkup, ColorMode.PLAIN))
+        .contains("zk in ns: 1 problem", "  " + command);
+    assertThat(ClusterScreen.of(facts, HEALTHY_OPERATOR, ColorMode.PLAIN))
+        .contains("All conditions are healthy. Users or znodes have problems.", "  " + command);
+  }
+
+  @Test
+  void openZnodesAreANote() {
+    var facts = withUnprotectedZnode("OpenNodes", "spec.owner is not set").facts();
+    var checkup = ClusterCheckup.of(facts, HEALTHY_OPERATOR);
+
+    assertThat(checkup.isClear()).isTrue();
+    assertThat(DoctorScreen.of(checkup, ColorMode.PLAIN))
+        .contains(
+            "zk in ns: no problems, 1 note",
+            "zkznode/orders in shop: ZnodeReady, not protected",
+            "  not protected: spec.owner is not set.");
   }
 }

@@ -258,6 +258,11 @@ final class ClusterFactsFixture {
     return this;
   }
 
+  ClusterFactsFixture withApplication(ApplicationSummary application) {
+    applications.add(application);
+    return this;
+  }
+
   ClusterFacts facts() {
     try {
       return new ClusterFacts(

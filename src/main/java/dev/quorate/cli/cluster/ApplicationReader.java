@@ -91,6 +91,8 @@ final class ApplicationReader {
     }
     applications.sort(
         Comparator.comparing(ApplicationSummary::ready)
+            .thenComparing(summary -> !summary.hasProblem())
+            .thenComparing(summary -> summary.protection() == null)
             .thenComparing(ApplicationSummary::namespace)
             .thenComparing(ApplicationSummary::resource));
     return applications;
@@ -143,6 +145,11 @@ final class ApplicationReader {
         status.map(subject).orElse(null),
         isReady,
         ready.map(Condition::reason).orElse(null),
-        isReady ? null : ready.map(Condition::message).orElse(null));
+        isReady ? null : ready.map(Condition::message).orElse(null),
+        status
+            .map(conditions)
+            .flatMap(all -> Conditions.find(all, "Protected"))
+            .filter(found -> !Conditions.isTrue(found))
+            .orElse(null));
   }
 }

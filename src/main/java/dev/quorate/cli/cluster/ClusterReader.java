@@ -97,6 +97,21 @@ public final class ClusterReader {
         .toList();
   }
 
+  /** Returns a copy of the facts with the users and znodes, and with why some are not listed. */
+  public ClusterFacts withApplications(ClusterFacts facts) {
+    var reader = new ApplicationReader(apiConnection);
+    var applications = reader.read(facts.resource());
+    return new ClusterFacts(
+        facts.resource(),
+        facts.pods(),
+        facts.live(),
+        facts.volumes(),
+        applications,
+        facts.backups(),
+        reader.unread(),
+        facts.now());
+  }
+
   /** Describes a failed API request of this reader for the user. */
   public String explain(KubernetesClientException e) {
     return apiConnection.explain(e);

@@ -3,6 +3,7 @@ package dev.quorate.cli.screen;
 import dev.quorate.api.AdvisoryStatus;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
+import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LastChange;
 import dev.quorate.cli.cluster.OperatorHealth;
@@ -29,6 +30,8 @@ import java.util.regex.Pattern;
  * @param advisories known defects of the running ZooKeeper version, for information only
  * @param notReady empty if the members run with the current spec
  * @param requests describes the destructive requests that may still run or are ignored
+ * @param applications the users and znodes that are not ready or not protected
+ * @param unread which resources could not be listed, and why
  */
 public record ClusterCheckup(
     String namespace,
@@ -42,6 +45,8 @@ public record ClusterCheckup(
     List<AdvisoryStatus> advisories,
     List<String> requests,
     Optional<Condition> specWarnings,
+    List<ApplicationSummary> applications,
+    List<String> unread,
     Instant now) {
   /**
    * No period is appended to a message that ends in a command, because the user will copy the
@@ -69,6 +74,8 @@ public record ClusterCheckup(
         facts.advisories(),
         requests,
         facts.condition(ConditionType.SPEC_WARNINGS).filter(Conditions::isTrue),
+        facts.applications().stream().filter(a -> !a.isHealthy()).toList(),
+        facts.unread().stream().filter(reason -> !requests.contains(reason)).toList(),
         facts.now());
   }
 
@@ -79,6 +86,7 @@ public record ClusterCheckup(
         && outdated.isEmpty()
         && outage.isEmpty()
         && notReady.isEmpty()
+        && applications.stream().noneMatch(ApplicationSummary::hasProblem)
         && problems.stream().noneMatch(SeverityTone::isSerious);
   }
 

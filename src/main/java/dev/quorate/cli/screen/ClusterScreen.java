@@ -158,10 +158,13 @@ public final class ClusterScreen {
     }
     textPage.blankLine();
     if (unhealthy.isEmpty() && outdated.isEmpty() && facts.isReconciled()) {
-      textPage.line(
+      var verdict =
           facts.conditions().stream().allMatch(ConditionTone::isHealthy)
               ? "All conditions are healthy."
-              : "All conditions except DiagnosisClear are healthy; see the problems below.");
+              : "All conditions except DiagnosisClear are healthy; see the problems below.";
+      boolean needsAttention =
+          facts.applications().stream().anyMatch(ApplicationSummary::hasProblem);
+      textPage.paragraph(needsAttention ? verdict + " Users or znodes have problems." : verdict);
     }
     var shownMessages = new ArrayList<String>();
     unhealthy.forEach(c -> addCondition(c, shownMessages));
@@ -298,17 +301,18 @@ public final class ClusterScreen {
       return;
     }
     textPage.blankLine();
-    var table = applicationTable(applications.stream().limit(MAX_APPLICATION_ROWS).toList());
-    textPage.table(table);
-    applications.stream()
-        .limit(MAX_APPLICATION_ROWS)
-        .filter(application -> application.message() != null)
-        .forEach(application ->
-            textPage.paragraph("  ", application.resource() + ": " + application.message()));
-    if (applications.size() > MAX_APPLICATION_ROWS) {
+    // Those with findings come first, and are never left out.
+    long withFindings = applications.stream().filter(a -> !a.isHealthy()).count();
+    var shown = applications.stream().limit(Math.max(withFindings, MAX_APPLICATION_ROWS)).toList();
+    textPage.table(applicationTable(shown));
+    for (var application : shown) {
+      application
+          .findings()
+          .forEach(text -> textPage.paragraph(INDENT, application.resource() + ": " + text));
+    }
+    if (applications.size() > shown.size()) {
       textPage.line(
-          "%d more: kubectl get zkuser,zkznode -A"
-              .formatted(applications.size() - MAX_APPLICATION_ROWS));
+          "%d more: kubectl get zkuser,zkznode -A".formatted(applications.size() - shown.size()));
     }
   }
 
@@ -339,8 +343,6 @@ public final class ClusterScreen {
         Cell.of(application.resource()),
         Cell.of(application.namespace()),
         Cell.of(Objects.requireNonNullElse(application.subject(), PLACEHOLDER)),
-        Cell.of(
-            application.ready() ? Tone.GOOD : Tone.WARNING,
-            Objects.requireNonNullElse(application.reason(), "no status")));
+        Cell.of(application.isHealthy() ? Tone.GOOD : Tone.WARNING, application.state()));
   }
 }

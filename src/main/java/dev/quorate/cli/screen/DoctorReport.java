@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.quorate.api.AdvisoryStatus;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
+import dev.quorate.cli.cluster.ApplicationSummary;
 import java.util.List;
 
 /**
@@ -14,6 +15,8 @@ import java.util.List;
  * @param outage omitted if there is none
  * @param outdated omitted if the status is up to date
  * @param specWarnings the SpecWarnings condition; omitted if there are none
+ * @param applications the users and znodes that are not ready or not protected; omitted if empty
+ * @param unread which resources could not be listed, and why; omitted if empty
  */
 public record DoctorReport(
     String namespace,
@@ -28,7 +31,9 @@ public record DoctorReport(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> requests,
     @JsonInclude(JsonInclude.Include.NON_NULL) Outage outage,
     @JsonInclude(JsonInclude.Include.NON_NULL) OutdatedStatus outdated,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Condition specWarnings) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Condition specWarnings,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ApplicationSummary> applications,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unread) {
 
   public static DoctorReport of(ClusterCheckup examination) {
     return new DoctorReport(
@@ -44,6 +49,8 @@ public record DoctorReport(
         examination.requests(),
         examination.outage().orElse(null),
         examination.outdated().orElse(null),
-        examination.specWarnings().orElse(null));
+        examination.specWarnings().orElse(null),
+        examination.applications(),
+        examination.unread());
   }
 }

@@ -2,6 +2,7 @@ package dev.quorate.cli.screen;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
+import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
@@ -80,6 +81,8 @@ public final class DoctorScreen {
     examination.distinctProblems().stream()
         .filter(p -> !shown.contains(p))
         .forEach(p -> addSection(p, "", shown));
+    examination.applications().forEach(this::addApplication);
+    examination.unread().forEach(reason -> textPage.blankLine().paragraph(reason));
     examination.specWarnings().ifPresent(this::addSpecWarnings);
     addAdvisories();
     if (!examination.operator().notes().isEmpty()) {
@@ -106,6 +109,17 @@ public final class DoctorScreen {
     return notReady.lastChange() == null
         && examination.outage().stream()
             .anyMatch(outage -> Objects.equals(outage.message(), notReady.message()));
+  }
+
+  private void addApplication(ApplicationSummary application) {
+    var state =
+        textPage.style(application.hasProblem() ? Tone.BAD : Tone.WARNING, application.state());
+    textPage
+        .blankLine()
+        .line("%s in %s: %s".formatted(application.resource(), application.namespace(), state));
+    application
+        .findings()
+        .forEach(text -> textPage.paragraph(INDENT, ClusterCheckup.toSentence(text)));
   }
 
   private void addSpecWarnings(Condition warnings) {
@@ -140,23 +154,27 @@ public final class DoctorScreen {
               .map(_ -> textPage.style(Tone.WARNING, ", but the spec has warnings"))
               .orElse("");
     }
-    int problems = examination.distinctProblems().size();
+    long ofApplications =
+        examination.applications().stream().filter(ApplicationSummary::hasProblem).count();
+    long problems = examination.distinctProblems().size() + ofApplications;
     var ready = examination.notReady().map(n -> textPage.style(tone(n), "not ready"));
     if (problems == 0) {
       return prefix + ready.orElse(textPage.style(Tone.WARNING, "unknown"));
     }
-    // During an outage, a count would suggest that every listed problem causes it.
-    int causes = examination.outage().isPresent() ? 0 : examination.rootCauses().size();
     return prefix
         + ready.map(text -> text + ", ").orElse("")
         + textPage.style(Tone.BAD, problems == 1 ? "1 problem" : problems + " problems")
-        + (problems == 1 || causes == 0
-            ? ""
-            : causes == 1 ? ", 1 root cause" : ", %d root causes".formatted(causes));
+        + (problems == 1 || ofApplications > 0 ? "" : formatCauseCount());
+  }
+
+  /** During an outage, a count would suggest that every listed problem causes it. */
+  private String formatCauseCount() {
+    int causes = examination.outage().isPresent() ? 0 : examination.rootCauses().size();
+    return causes == 0 ? "" : causes == 1 ? ", 1 root cause" : ", %d root causes".formatted(causes);
   }
 
   private String formatNoteCount() {
-    int noteCount = examination.problems().size();
+    int noteCount = examination.problems().size() + examination.applications().size();
     return noteCount == 0 ? "" : noteCount == 1 ? ", 1 note" : ", %d notes".formatted(noteCount);
   }
 
