@@ -3645,7 +3645,7 @@ spec:
                 properties:
                   approval:
                     description: Waiting, Approved, or Outdated (the annotation approves
-                      a different plan).
+                      a different plan, which has not finished).
                     type: string
                   done:
                     description: Number of completed steps.
@@ -3669,6 +3669,21 @@ spec:
                         action:
                           description: Remove, Restart, Add, Replace or GrowVolume.
                           type: string
+                        canary:
+                          description: The canary that must pass before this step
+                            starts.
+                          properties:
+                            member:
+                              description: Name of the canary's pod.
+                              type: string
+                            soakSeconds:
+                              description: How long the canary must stay healthy.
+                              type: integer
+                            until:
+                              description: When that time ends. Absent until the canary
+                                is ready.
+                              type: string
+                          type: object
                         number:
                           description: Position in the plan, starting at 1.
                           type: integer
@@ -3685,6 +3700,10 @@ spec:
                       type: object
                     type: array
                 type: object
+              previousApproval:
+                description: The value of the annotation zookeeper.quorate.dev/approve
+                  when no plan was last pending. It does not make a later plan Outdated.
+                type: string
               problems:
                 description: Problems that the diagnostic rules found, with root causes
                   first.
@@ -5765,6 +5784,15 @@ spec:
                       properties:
                         action:
                           type: string
+                        canary:
+                          properties:
+                            member:
+                              type: string
+                            soakSeconds:
+                              type: integer
+                            until:
+                              type: string
+                          type: object
                         number:
                           type: integer
                         quorum:
@@ -5776,6 +5804,8 @@ spec:
                       type: object
                     type: array
                 type: object
+              previousApproval:
+                type: string
               problems:
                 items:
                   properties:
@@ -6617,7 +6647,8 @@ spec:
               login:
                 description: 'Login of a Sasl user; with Kerberos, its principal,
                   which is required. Only a user in the namespace of the ZookeeperCluster
-                  can set it. Default: <name>.<namespace>.'
+                  can set it. After a change, the previous login stays valid for one
+                  day. Default: <name>.<namespace>.'
                 maxLength: 180
                 type: string
               passwordSecretName:
@@ -6632,11 +6663,22 @@ spec:
                   with a user name and password, which are sent in plaintext unless
                   the client uses TLS; not allowed if the ZookeeperCluster has tls.clients:
                   Required. Sasl: with DIGEST-MD5 or Kerberos; requires spec.sasl
-                  in the ZookeeperCluster.'
+                  in the ZookeeperCluster. After a change, the previous credentials
+                  stay valid for one day.'
                 enum:
                 - Certificate
                 - Password
                 - Sasl
+                type: string
+              whenDeleted:
+                description: 'What happens to the credentials when you delete this
+                  resource or its namespace, or change clusterRef. Keep: they keep
+                  their access. Revoke: the operator revokes all of them, and adds
+                  a finalizer for that. Deleting the CRD or the ZookeeperCluster revokes
+                  nothing. Default: Keep.'
+                enum:
+                - Keep
+                - Revoke
                 type: string
             required:
             - clusterRef
@@ -6777,6 +6819,11 @@ spec:
                 - Certificate
                 - Password
                 - Sasl
+                type: string
+              whenDeleted:
+                enum:
+                - Keep
+                - Revoke
                 type: string
             required:
             - clusterRef
@@ -6958,6 +7005,8 @@ spec:
                 description: Name of the ZookeeperUser that has all ACL permissions
                   on the znode. Use namespace/name for a user in a different namespace
                   that the ensemble allows. If unset, every client has all permissions.
+                  A previous owner keeps its permissions until the znode has had a
+                  different owner for one day, and its Secret keeps the chroot.
                 maxLength: 127
                 minLength: 1
                 type: string
@@ -6972,7 +7021,8 @@ spec:
                 description: 'Which znodes get the ACL from owner and access. Top:
                   only the znode at spec.path; a client that creates a child znode
                   chooses its ACL. Everything: all znodes in the subtree, so that
-                  none stays open to every client. Default: Top.'
+                  none stays open to every client. A change back to Top does not open
+                  them again. Default: Top.'
                 enum:
                 - Everything
                 - Top
@@ -7325,6 +7375,7 @@ rules:
   verbs:
   - list
   - watch
+  - patch
 - apiGroups:
   - zookeeper.quorate.dev
   resources:

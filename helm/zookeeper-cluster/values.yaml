@@ -21,7 +21,8 @@ spec:
     data:
       size: 10Gi
 
-# -- ZookeeperUsers to create, as a map from name to spec without clusterRef, for example {orders: {type: Password}}.
+# -- ZookeeperUsers to create, as a map from name to spec without clusterRef, for example {orders: {type: Password,
+# whenDeleted: Revoke}}.
 users: {}
 # -- ZookeeperZnodes to create, as a map from name to spec without clusterRef, for example {orders: {owner: orders}}.
 znodes: {}

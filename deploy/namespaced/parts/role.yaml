@@ -20,7 +20,7 @@ rules:
     verbs: [update]
   - apiGroups: ["zookeeper.quorate.dev"]
     resources: [zookeeperusers]
-    verbs: [list, watch]
+    verbs: [list, watch, patch]
   - apiGroups: ["zookeeper.quorate.dev"]
     resources: [zookeeperznodes]
     verbs: [get, list, watch, patch]

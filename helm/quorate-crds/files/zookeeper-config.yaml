@@ -220,8 +220,8 @@ spec:
     message: "The operator will reject this spec: spec.observers.pod.template.spec.containers: a mountPath of the zookeeper container is relative or hides ZooKeeper's files; use a different mountPath, for example under /mnt"
   - expression: "!object.spec.?observers.?pod.?template.?spec.?containers.hasValue() || [object.spec.observers.pod.template.spec.containers].all(self, self.all(c, (!has(c.ports) || c.ports.all(p, !has(p.containerPort) || !(p.containerPort in [2181, 2888, 3888, 7000, 8080])))))"
     message: "The operator will reject this spec: spec.observers.pod.template.spec.containers: a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080]; use a different port"
-  - expression: "oldObject == null || !has(oldObject.spec.clusterRef) || [object.spec.clusterRef.name, 'namespace' in object.spec.clusterRef ? object.spec.clusterRef['namespace'] : oldObject.metadata['namespace']] == [oldObject.spec.clusterRef.name, 'namespace' in oldObject.spec.clusterRef ? oldObject.spec.clusterRef['namespace'] : oldObject.metadata['namespace']]"
-    message: "spec.clusterRef: the user keeps its access to the previous ensemble, and revocations no longer reach it. To end that access, change the field back and revoke the user first"
+  - expression: "oldObject == null || !has(oldObject.spec.clusterRef) || [object.spec.clusterRef.name, 'namespace' in object.spec.clusterRef ? object.spec.clusterRef['namespace'] : oldObject.metadata['namespace']] == [oldObject.spec.clusterRef.name, 'namespace' in oldObject.spec.clusterRef ? oldObject.spec.clusterRef['namespace'] : oldObject.metadata['namespace']] || [object, oldObject].all(o, has(o.spec.whenDeleted) && o.spec.whenDeleted == 'Revoke')"
+    message: "spec.clusterRef: the user keeps its access to the previous ensemble, and revocations no longer reach it. To end that access, change the field back, and first set spec.whenDeleted to Revoke"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

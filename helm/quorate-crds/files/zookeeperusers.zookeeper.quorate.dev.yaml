@@ -43,7 +43,7 @@ spec:
                 - name
                 type: object
               login:
-                description: "Login of a Sasl user; with Kerberos, its principal, which is required. Only a user in the namespace of the ZookeeperCluster can set it. Default: <name>.<namespace>."
+                description: "Login of a Sasl user; with Kerberos, its principal, which is required. Only a user in the namespace of the ZookeeperCluster can set it. After a change, the previous login stays valid for one day. Default: <name>.<namespace>."
                 maxLength: 180
                 type: string
               passwordSecretName:
@@ -51,11 +51,17 @@ spec:
                 maxLength: 253
                 type: string
               type:
-                description: "How the user authenticates. Certificate: with a client certificate (mTLS); requires spec.tls in the ZookeeperCluster. Password: with a user name and password, which are sent in plaintext unless the client uses TLS; not allowed if the ZookeeperCluster has tls.clients: Required. Sasl: with DIGEST-MD5 or Kerberos; requires spec.sasl in the ZookeeperCluster."
+                description: "How the user authenticates. Certificate: with a client certificate (mTLS); requires spec.tls in the ZookeeperCluster. Password: with a user name and password, which are sent in plaintext unless the client uses TLS; not allowed if the ZookeeperCluster has tls.clients: Required. Sasl: with DIGEST-MD5 or Kerberos; requires spec.sasl in the ZookeeperCluster. After a change, the previous credentials stay valid for one day."
                 enum:
                 - Certificate
                 - Password
                 - Sasl
+                type: string
+              whenDeleted:
+                description: "What happens to the credentials when you delete this resource or its namespace, or change clusterRef. Keep: they keep their access. Revoke: the operator revokes all of them, and adds a finalizer for that. Deleting the CRD or the ZookeeperCluster revokes nothing. Default: Keep."
+                enum:
+                - Keep
+                - Revoke
                 type: string
             required:
             - clusterRef
@@ -190,6 +196,11 @@ spec:
                 - Certificate
                 - Password
                 - Sasl
+                type: string
+              whenDeleted:
+                enum:
+                - Keep
+                - Revoke
                 type: string
             required:
             - clusterRef

@@ -2028,7 +2028,7 @@ spec:
                 description: "Pending steps of a change, if changes require approval."
                 properties:
                   approval:
-                    description: "Waiting, Approved, or Outdated (the annotation approves a different plan)."
+                    description: "Waiting, Approved, or Outdated (the annotation approves a different plan, which has not finished)."
                     type: string
                   done:
                     description: Number of completed steps.
@@ -2051,6 +2051,19 @@ spec:
                         action:
                           description: "Remove, Restart, Add, Replace or GrowVolume."
                           type: string
+                        canary:
+                          description: The canary that must pass before this step starts.
+                          properties:
+                            member:
+                              description: "Name of the canary's pod."
+                              type: string
+                            soakSeconds:
+                              description: How long the canary must stay healthy.
+                              type: integer
+                            until:
+                              description: When that time ends. Absent until the canary is ready.
+                              type: string
+                          type: object
                         number:
                           description: "Position in the plan, starting at 1."
                           type: integer
@@ -2066,6 +2079,9 @@ spec:
                       type: object
                     type: array
                 type: object
+              previousApproval:
+                description: The value of the annotation zookeeper.quorate.dev/approve when no plan was last pending. It does not make a later plan Outdated.
+                type: string
               problems:
                 description: "Problems that the diagnostic rules found, with root causes first."
                 items:
@@ -4047,6 +4063,15 @@ spec:
                       properties:
                         action:
                           type: string
+                        canary:
+                          properties:
+                            member:
+                              type: string
+                            soakSeconds:
+                              type: integer
+                            until:
+                              type: string
+                          type: object
                         number:
                           type: integer
                         quorum:
@@ -4058,6 +4083,8 @@ spec:
                       type: object
                     type: array
                 type: object
+              previousApproval:
+                type: string
               problems:
                 items:
                   properties:

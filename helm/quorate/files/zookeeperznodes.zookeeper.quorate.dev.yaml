@@ -75,7 +75,7 @@ spec:
                 - message: "clusterRef: cannot change, because the data would stay in the old ensemble; create a new ZookeeperZnode instead"
                   rule: "self.name==oldSelf.name&&has(self.__namespace__)==has(oldSelf.__namespace__)&&(!has(self.__namespace__)||self.__namespace__==oldSelf.__namespace__)"
               owner:
-                description: "Name of the ZookeeperUser that has all ACL permissions on the znode. Use namespace/name for a user in a different namespace that the ensemble allows. If unset, every client has all permissions."
+                description: "Name of the ZookeeperUser that has all ACL permissions on the znode. Use namespace/name for a user in a different namespace that the ensemble allows. If unset, every client has all permissions. A previous owner keeps its permissions until the znode has had a different owner for one day, and its Secret keeps the chroot."
                 maxLength: 127
                 minLength: 1
                 type: string
@@ -85,7 +85,7 @@ spec:
                 minLength: 2
                 type: string
               protect:
-                description: "Which znodes get the ACL from owner and access. Top: only the znode at spec.path; a client that creates a child znode chooses its ACL. Everything: all znodes in the subtree, so that none stays open to every client. Default: Top."
+                description: "Which znodes get the ACL from owner and access. Top: only the znode at spec.path; a client that creates a child znode chooses its ACL. Everything: all znodes in the subtree, so that none stays open to every client. A change back to Top does not open them again. Default: Top."
                 enum:
                 - Everything
                 - Top

@@ -14,7 +14,7 @@ dev/generate (for this test alone: ./mvnw -q test -Dtest=PermissionsTest -Dquora
   verbs: [update]
 - apiGroups: ["zookeeper.quorate.dev"]
   resources: [zookeeperusers]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 - apiGroups: ["zookeeper.quorate.dev"]
   resources: [zookeeperznodes]
   verbs: [get, list, watch, patch]

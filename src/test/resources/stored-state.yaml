@@ -132,6 +132,11 @@
       writers: [user]
       readers: [CredentialRevoker, AuthReader]
       ifLost: A request that has not started is withdrawn. A user's recorded revocations stay in force.
+    - name: revoke-users
+      object: ZookeeperZnode
+      writers: [user]
+      readers: [UserReferences]
+      ifLost: Entries that a restore brings back are reported instead of removed.
     - name: allow-deletion
       object: any protected object
       writers: [user, InPlaceRollback]
@@ -396,6 +401,20 @@
       writers: [CredentialRevoker]
       readers: [CredentialRevoker]
       ifLost: Written again when the ACLs contain only the current logins.
+    - name: revoke
+      object: finalizer of a ZookeeperUser
+      meaning: The deletion must revoke the credentials.
+      writers: [UserFinalizer]
+      readers: [UserReconciler]
+      ifLost: Added again. **A user that is deleted before that keeps its access**, which is reported.
+    - name: issued-for
+      object: ZookeeperUser
+      meaning: The user's UID and ensemble, and then one line for each subtree that has had it in its ACLs.
+      writers: [UserFinalizer]
+      readers: [IssuedFor]
+      ifLost: >-
+        Written again from the spec and the current ZookeeperZnodes. **A deletion or a change of `clusterRef` before that revokes
+        nothing.**
     - name: znode
       object: finalizer of a ZookeeperZnode
       meaning: The deletion must remove a quota or data.
@@ -428,9 +447,15 @@
       ifLost: >-
         Taken from the spec. **A user that left the spec meanwhile keeps its access**, except with `protect: Everything`. It is
         reported.
+    - name: granted-below
+      object: znode's ConfigMap
+      meaning: The users whose permissions the operator has written below the root.
+      writers: [ZnodeConfigMaps]
+      readers: [ZnodeSpecResolver]
+      ifLost: "Without `protect: Everything`, **a user that leaves the spec keeps its access below the root**. It is reported."
     - name: former-users
       object: znode's ConfigMap
-      meaning: The users and SASL logins that once had a grant.
+      meaning: The users and SASL logins that once had a grant. After an adoption, `*` stands for any user until its entries are removed.
       writers: [ZnodeConfigMaps]
       readers: [AclPolicy]
       ifLost: ACL entries of deleted users are no longer recognized as those of ZookeeperUsers, and stay.
@@ -743,7 +768,7 @@
       ifLost: "`adopt rollback` needs the old manifests in `--from-file`."
     - name: revocations
       object: znode in `/zookeeper/quorate`; Secret `<name>-revoked-users`
-      meaning: The revoked credentials. The Secret has one key for each user.
+      meaning: The revoked credentials. The Secret has one key for each user, with `departure` if a deletion has revoked it.
       writers: [RevocationStore]
       readers: [RevocationStore, ClaimedCredentials]
       ifLost: >-

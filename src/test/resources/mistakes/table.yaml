@@ -481,6 +481,7 @@ setups:
       - {field: clusterRef.name, right: zk, wrong: zookeeper, create: {reports: [ClusterMissing, zookeeper]}}
       - {field: clusterRef.namespace, wrong: default, create: {reports: ClusterMissing}}
       - {field: type, right: Password, wrong: Certificate, create: {reports: [Ready=False, spec.tls]}}
+      - {field: whenDeleted, right: Revoke, wrong: Delete, create: rejected}
 
   - name: sasl
     kind: ZookeeperUser

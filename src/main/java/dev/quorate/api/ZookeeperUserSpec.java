@@ -21,12 +21,14 @@ public record ZookeeperUserSpec(
                 + " requires spec.tls in the ZookeeperCluster. Password: with a user name and"
                 + " password, which are sent in plaintext unless the client uses TLS; not allowed if"
                 + " the ZookeeperCluster has tls.clients: Required. Sasl: with DIGEST-MD5"
-                + " or Kerberos; requires spec.sasl in the ZookeeperCluster.")
+                + " or Kerberos; requires spec.sasl in the ZookeeperCluster. After a change,"
+                + " the previous credentials stay valid for one day.")
         @Required
         UserType type,
     @JsonPropertyDescription(
             "Login of a Sasl user; with Kerberos, its principal, which is required. Only a user in"
-                + " the namespace of the ZookeeperCluster can set it. Default: <name>.<namespace>.")
+                + " the namespace of the ZookeeperCluster can set it. After a change, the previous"
+                + " login stays valid for one day. Default: <name>.<namespace>.")
         @Size(max = 180)
         String login,
     @JsonPropertyDescription(
@@ -34,6 +36,12 @@ public record ZookeeperUserSpec(
                 + " A change of that Secret rotates the password. If unset, the operator generates the password.")
         @Size(max = 253)
         String passwordSecretName,
+    @JsonPropertyDescription(
+            "What happens to the credentials when you delete this resource or its namespace, or"
+                + " change clusterRef. Keep: they keep their access. Revoke: the operator revokes"
+                + " all of them, and adds a finalizer for that. Deleting the CRD or the"
+                + " ZookeeperCluster revokes nothing. Default: Keep.")
+        UserDeletionPolicy whenDeleted,
     List<String> unreadable) {
   /** Omits and reports values of the wrong type. */
   static final class Reader extends SpecReader<ZookeeperUserSpec> {
@@ -50,10 +58,26 @@ public record ZookeeperUserSpec(
   @Deprecated
   public ZookeeperUserSpec(
       ClusterReferenceSpec clusterRef, UserType type, List<String> unreadable) {
-    this(clusterRef, type, null, null, unreadable);
+    this(clusterRef, type, null, null, null, unreadable);
+  }
+
+  /**
+   * Creates a spec without {@code whenDeleted}.
+   *
+   * @deprecated kept only because a release has this signature
+   */
+  @Deprecated
+  public ZookeeperUserSpec(
+      ClusterReferenceSpec clusterRef,
+      UserType type,
+      String login,
+      String passwordSecretName,
+      List<String> unreadable) {
+    this(clusterRef, type, login, passwordSecretName, null, unreadable);
   }
 
   private ZookeeperUserSpec withUnreadable(List<String> values) {
-    return new ZookeeperUserSpec(clusterRef, type, login, passwordSecretName, List.copyOf(values));
+    return new ZookeeperUserSpec(
+        clusterRef, type, login, passwordSecretName, whenDeleted, List.copyOf(values));
   }
 }

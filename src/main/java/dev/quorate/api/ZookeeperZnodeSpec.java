@@ -41,7 +41,9 @@ public record ZookeeperZnodeSpec(
     @JsonPropertyDescription(
             "Name of the ZookeeperUser that has all ACL permissions on the znode. Use"
                 + " namespace/name for a user in a different namespace that the ensemble allows. If"
-                + " unset, every client has all permissions.")
+                + " unset, every client has all permissions. A previous owner keeps its permissions"
+                + " until the znode has had a different owner for one day, and its Secret keeps the"
+                + " chroot.")
         @Size(min = 1, max = 127)
         String owner,
     @JsonPropertyDescription("ACL permissions of users other than the owner. Default: none.")
@@ -50,7 +52,8 @@ public record ZookeeperZnodeSpec(
     @JsonPropertyDescription(
             "Which znodes get the ACL from owner and access. Top: only the znode at spec.path;"
                 + " a client that creates a child znode chooses its ACL. Everything: all znodes in"
-                + " the subtree, so that none stays open to every client. Default: Top.")
+                + " the subtree, so that none stays open to every client. A change back to Top"
+                + " does not open them again. Default: Top.")
         ZnodeProtection protect,
     @JsonPropertyDescription("Limits the number of znodes and the size of the data in the subtree.")
         QuotaSpec quota,

@@ -8,8 +8,11 @@ import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
+import dev.quorate.model.Timestamps;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,9 @@ record ClaimedCredentials(
     Revocations revocations) {
   private static final List<String> PASSWORD_KEYS =
       List.of(ResourceKeys.PASSWORD, CredentialIssuer.NEXT_PASSWORD_KEY);
+
+  /** The operator can create a Secret a while after it has generated the password. */
+  private static final Duration MAX_WRITE_DELAY = Duration.ofMinutes(5);
 
   static ClaimedCredentials of(
       ZookeeperUser user, Optional<Secret> secret, Revocations revocations) {
@@ -70,6 +76,63 @@ record ClaimedCredentials(
     return suffix().isEmpty() || revocations.isRevoked(subject(suffix()))
         ? revocations.of(name).subjectSuffix()
         : suffix();
+  }
+
+  /**
+   * Returns a copy that lists the user's last password as replaced, if this Secret is an older copy
+   * that does not know it; otherwise empty.
+   *
+   * @param last the identity that the operator last got from the user's Secret
+   */
+  Optional<ClaimedCredentials> afterRestore(UserIdentity last, Instant now) {
+    var history = LoginHistory.fromAnnotations(login(), annotations, _ -> true, now);
+    var newer = last.currentLogin();
+    boolean isKnown = newer.equals(login()) || history.previous().containsKey(newer);
+    if (login().isEmpty() || isKnown || !hasValidPassword(last) || predates(revocations.of(name))) {
+      return Optional.empty();
+    }
+    var rotated = new TreeMap<>(annotations);
+    rotated.putAll(
+        new LoginHistory(newer, now, history.previous(), suffix())
+            .withNewLogin(login(), now)
+            .toAnnotations());
+    return Optional.of(new ClaimedCredentials(name, data, rotated, revocations));
+  }
+
+  /**
+   * Returns a copy that is dated when the password was restored into the Secret. If the operator
+   * was down then, only the ACLs know the replaced password, and they keep it for one day from that
+   * date.
+   */
+  ClaimedCredentials datedByLastRestore(Secret secret, Instant now) {
+    var writes =
+        secret.getMetadata().getManagedFields().stream()
+            .filter(ClaimedCredentials::isForeignPasswordWrite)
+            .map(ManagedFieldsEntry::getTime);
+    var changedAt = LoginHistory.parseChangedAt(annotations);
+    var dated = new TreeMap<>(annotations);
+    Stream.concat(writes, Stream.of(secret.getMetadata().getCreationTimestamp()))
+        .flatMap(time -> Timestamps.parse(time).stream())
+        .max(Instant::compareTo)
+        .filter(time -> time.isAfter(changedAt.plus(MAX_WRITE_DELAY)) && time.isBefore(now))
+        .filter(_ -> !login().isEmpty() && UserIdentity.typeOf(login()) == UserType.PASSWORD)
+        .filter(_ -> suffix().isEmpty() && !revocations.contains(name))
+        .ifPresent(time -> dated.put(Labels.PASSWORD_CHANGED_AT, time.toString()));
+    return new ClaimedCredentials(name, data, dated, revocations);
+  }
+
+  private static boolean isForeignPasswordWrite(ManagedFieldsEntry entry) {
+    return !Labels.MANAGER.equals(entry.getManager())
+        && entry.getFieldsV1() != null
+        && entry.getFieldsV1().getAdditionalProperties().get("f:data") instanceof Map<?, ?> keys
+        && keys.containsKey("f:" + ResourceKeys.PASSWORD);
+  }
+
+  private boolean hasValidPassword(UserIdentity user) {
+    return UserIdentity.typeOf(user.currentLogin()) == UserType.PASSWORD
+        && !user.isRevoked()
+        && !revocations.isRevoked(user.currentLogin())
+        && !revocations.mayOmit(name);
   }
 
   /** Returns whether the Secret shows a revocation that the record should have, but does not. */

@@ -1,8 +1,10 @@
 package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.application.connection.SuperuserCheck;
 import dev.quorate.application.revocation.Revocation;
 import dev.quorate.application.revocation.RevocationStore;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.tree.UserIdentity;
@@ -10,11 +12,14 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SaslLogin;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.net.HttpURLConnection;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,14 +27,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Ends all credentials of a ZookeeperUser when its annotation {@code revoke-at} has a new value. It
  * records them, and removes them from the members and from the user's Secret. The ZookeeperZnode
- * controller then removes them from the ACLs, and {@link UserSecretWriter} issues new ones.
+ * controller then removes them from the ACLs, and {@link UserSecretWriter} issues new ones. It also
+ * records the revocation of a user that leaves its ensemble.
  */
 record CredentialRevoker(
-    KubernetesClient client, SaslLogins saslLogins, UserZnodeIndex index, InstantSource clock) {
+    KubernetesClient client,
+    SaslLogins saslLogins,
+    UserZnodeIndex index,
+    SuperuserCheck superuser,
+    InstantSource clock) {
   private static final List<String> CREDENTIAL_KEYS =
       List.of(
           ResourceKeys.PASSWORD,
@@ -120,7 +131,9 @@ record CredentialRevoker(
 
   private void removeIfAclsCanChange(
       ZookeeperUser user, Secret secret, Revocation entry, CachedEnsemble cached) {
-    if (!cached.ensemble().paused() && !cached.ensemble().requests().stopped()) {
+    if (!cached.ensemble().paused()
+        && !cached.ensemble().requests().stopped()
+        && superuser.findBlocker(cached).isEmpty()) {
       removeCredentials(user, secret, entry);
     }
   }
@@ -154,21 +167,95 @@ record CredentialRevoker(
           LoginHistory.fromAnnotations("", claimed.annotations(), _ -> false, now).changedAt();
       return last.next(claimed.suffix(), changedAt, request(user)).plus(logins);
     }
-    index.identityOf(ResourceID.fromResource(user)).stream()
-        .filter(identity -> !identity.isRevoked())
-        .flatMap(identity -> identity.logins().stream())
-        .filter(login -> !UserIdentity.isSasl(login))
-        .forEach(logins::add);
+    knownLogins(user).forEach(logins::add);
     return last.next(LoginHistory.newSubjectSuffix(), now, request(user)).plus(logins);
   }
 
-  /** A server-side apply would keep a password that a different field manager has written. */
+  private Stream<String> knownLogins(ZookeeperUser user) {
+    return index.identityOf(ResourceID.fromResource(user)).stream()
+        .filter(identity -> !identity.isRevoked())
+        .flatMap(identity -> identity.logins().stream())
+        .filter(login -> !UserIdentity.isSasl(login));
+  }
+
+  /**
+   * Revokes a user that was deleted, or that now refers to a different ensemble. A Kerberos
+   * principal only loses its ACL entries, so that a new user can have it again.
+   *
+   * @param paths the subtrees that have had the user in their ACLs
+   * @return why the revocation cannot be recorded; empty if it is
+   */
+  Optional<String> revokeDeparted(ZookeeperUser user, CachedEnsemble cached, List<String> paths) {
+    var store = new RevocationStore(client, cached.ensemble());
+    var secret = readIfPermitted(user);
+    var claimed = ClaimedCredentials.of(user, secret, store.read());
+    var name = claimed.name();
+    var sasl = saslLogins.entriesOf(user, cached).toList();
+    var logins =
+        Stream.of(
+                claimed.logins(clock.instant()),
+                Stream.of(claimed.subject(claimed.revocations().of(name).subjectSuffix())),
+                knownLogins(user),
+                sasl.stream().flatMap(Revocations::saslPasswords))
+            .flatMap(each -> each)
+            .toList();
+    var request = "departure of " + user.getMetadata().getUid();
+    var recorded =
+        store.update(all -> {
+          var last = all.of(name);
+          return last.departure().absent() && last.answers(request)
+              ? all
+              : all.with(
+                  name,
+                  last.next(LoginHistory.newSubjectSuffix(), clock.instant(), request)
+                      .plus(logins)
+                      .departed(sasl.stream().map(SaslLogin::name).toList(), paths));
+        });
+    if (!recorded.of(name).departure().absent()) {
+      return Optional.of(
+          "Secret %s is full; ask the administrator to remove entries"
+              .formatted(store.secretName()));
+    }
+    saslLogins.remove(user, cached);
+    secret.ifPresent(this::reset);
+    index.removeUser(ResourceID.fromResource(user));
+    return Optional.empty();
+  }
+
+  /** A namespaced installation loses its permissions when the user's namespace is deleted. */
+  private Optional<Secret> readIfPermitted(ZookeeperUser user) {
+    try {
+      return UserSecretWriter.readOwned(client, user);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** The next user or ensemble of this Secret starts without credentials and without a history. */
+  private void reset(Secret secret) {
+    var annotations = new HashMap<>(LoginHistory.annotationsAfterRevocation(""));
+    annotations.put(Labels.PASSWORD_CHANGED_AT, null);
+    patch(secret, annotations, ResourceKeys.USERNAME);
+  }
+
   private void removeCredentials(ZookeeperUser user, Secret secret, Revocation revocation) {
-    var data = new HashMap<String, String>();
-    CREDENTIAL_KEYS.forEach(key -> data.put(key, null));
     var annotations =
         new HashMap<>(LoginHistory.annotationsAfterRevocation(revocation.subjectSuffix()));
     annotations.putAll(new Progress(request(user), "").toAnnotations());
+    patch(secret, annotations);
+  }
+
+  /**
+   * Removes the credentials. A server-side apply would keep a password of a different field
+   * manager.
+   */
+  private void patch(Secret secret, Map<String, String> annotations, String... otherKeys) {
+    var data = new HashMap<String, String>();
+    Stream.concat(CREDENTIAL_KEYS.stream(), Stream.of(otherKeys))
+        .forEach(key -> data.put(key, null));
     new ObjectWriter(client)
         .mergePatch(secret, MergePatch.of("metadata.annotations", annotations).with("data", data));
   }

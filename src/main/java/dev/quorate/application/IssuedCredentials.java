@@ -2,13 +2,16 @@ package dev.quorate.application;
 
 import dev.quorate.api.UserType;
 import dev.quorate.application.sasl.SaslCredentials;
+import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -51,6 +54,26 @@ record IssuedCredentials(
     var validUntil = previousValidUntil.or(sasl::previousValidUntil);
     var ready = sasl.condition().orElse(condition);
     return new IssuedCredentials(userIdentity, data, annotations, validUntil, ready);
+  }
+
+  /** Returns a copy that also reports a login which only ACLs know, and when they drop it. */
+  IssuedCredentials withUnlistedLogin() {
+    var end =
+        Timestamps.parse(annotations.get(Labels.PASSWORD_CHANGED_AT))
+            .filter(_ -> !userIdentity.isSettled())
+            .map(changedAt -> changedAt.plus(SubtreeOwnership.GRACE_PERIOD));
+    return new IssuedCredentials(
+        userIdentity, data, annotations, end.or(() -> previousValidUntil), condition);
+  }
+
+  /** Returns the event that reports the end of a revocation. */
+  ClusterEvent revocationEvent() {
+    return ClusterEvent.of(
+        Reason.CREDENTIALS_REVOKED,
+        "the previous credentials are in no ACL that the operator manages"
+            + (UserIdentity.isSasl(userIdentity.currentLogin())
+                ? "; connections that logged in with SASL stay open until the members restart"
+                : ""));
   }
 
   /** Returns when the client certificate expires; empty if the user logs in with a password. */

@@ -1,7 +1,10 @@
 package dev.quorate.application;
 
+import dev.quorate.application.tree.AclPolicy;
+import dev.quorate.application.tree.DesiredSubtree;
 import dev.quorate.application.tree.RootZnodeOrigin;
 import dev.quorate.application.tree.SubtreeOwnership;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -12,20 +15,54 @@ import java.util.TreeSet;
  * change of owner or permissions continues after the operator restarts.
  *
  * @param granted the names of the users to whom the operator has granted permissions
+ * @param grantedBelow those whose permissions it has also written below the root
  * @param formerUsers see {@link dev.quorate.application.tree.AclPolicy.OtherUsers}
  * @param rootOrigin whether the root znode was created or adopted; empty if it was not saved
  */
 record SavedSubtreeState(
     SubtreeOwnership ownership,
     SortedSet<String> granted,
+    SortedSet<String> grantedBelow,
     SortedSet<String> formerUsers,
     Optional<RootZnodeOrigin> rootOrigin) {
   static final SavedSubtreeState NONE =
       new SavedSubtreeState(
-          SubtreeOwnership.UNKNOWN, new TreeSet<>(), new TreeSet<>(), Optional.empty());
+          SubtreeOwnership.UNKNOWN,
+          new TreeSet<>(),
+          new TreeSet<>(),
+          new TreeSet<>(),
+          Optional.empty());
 
   SavedSubtreeState {
     granted = Collections.unmodifiableSortedSet(new TreeSet<>(granted));
+    grantedBelow = Collections.unmodifiableSortedSet(new TreeSet<>(grantedBelow));
     formerUsers = Collections.unmodifiableSortedSet(new TreeSet<>(formerUsers));
+  }
+
+  /**
+   * Returns the state of a subtree that is being brought to the desired state.
+   *
+   * @param areAclsCurrent whether all revoked users and expired owners have been removed from all
+   *     ACLs
+   */
+  static SavedSubtreeState of(
+      DesiredSubtree tree, Optional<RootZnodeOrigin> origin, boolean areAclsCurrent, Instant now) {
+    var policy = tree.aclPolicy();
+    var granted = new TreeSet<>(policy.access().keySet());
+    if (tree.ownership().hasUserOwner()) {
+      granted.add(tree.ownership().owner());
+    }
+    var former = new TreeSet<>(policy.otherUsers().former());
+    if (!areAclsCurrent) {
+      granted.addAll(policy.revoked());
+    } else if (policy.protectsAll()) {
+      former.remove(AclPolicy.OtherUsers.ANY_USER);
+    }
+    return new SavedSubtreeState(
+        areAclsCurrent ? tree.ownership().withoutExpiredOwners(now) : tree.ownership(),
+        granted,
+        new TreeSet<>(policy.otherUsers().grantedBelow()),
+        former,
+        origin);
   }
 }

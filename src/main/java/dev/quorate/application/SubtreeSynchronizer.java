@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -106,7 +105,10 @@ record SubtreeSynchronizer(
     }
 
     static Result rejected(ConditionValue condition, boolean isProvisioned) {
-      boolean isManaged = isProvisioned && condition.reason() != Reason.NAMESPACE_NOT_ADMITTED;
+      boolean isManaged =
+          isProvisioned
+              && condition.reason() != Reason.NAMESPACE_NOT_ADMITTED
+              && condition.reason() != Reason.SUPERUSER_REFUSED;
       return new Result(
           condition,
           isManaged ? Optional.empty() : Optional.of(condition),
@@ -253,7 +255,8 @@ record SubtreeSynchronizer(
         updateIndex(state, tree, walkStatus, savedState);
         yield new Result(
             lostUser.or(() -> quotaError).orElseGet(() -> readyCondition(state, tree, origin)),
-            protectedCondition(state, tree, walkStatus),
+            protectedCondition(state, tree, walkStatus)
+                .map(found -> withRemainingAccess(found, state, walkStatus)),
             true,
             false,
             Durations.min(
@@ -285,8 +288,21 @@ record SubtreeSynchronizer(
   }
 
   private UserIdentities users(ReconcileState state, DesiredSubtree tree) {
-    return index.usersOf(
-        state.cluster(), state.ensemble(), tree.aclPolicy()::admits, state.revocations());
+    var dismissed =
+        UserReferences.dismissed(state.znode()).stream()
+            .filter(name ->
+                !index.isAwaitingReconcile(UserIdentity.toResourceId(name), state.cluster()))
+            .toList();
+    return index
+        .usersOf(state.ensemble(), tree.aclPolicy()::admits, state.revocations())
+        .withRevoked(dismissed, tree.aclPolicy().otherUsers().saslOwners(dismissed));
+  }
+
+  private static ConditionValue withRemainingAccess(
+      ConditionValue protection, ReconcileState state, TreeWalkScheduler.WalkStatus walkStatus) {
+    return walkStatus
+        .remainingAccess()
+        .addTo(protection, state.id(), UserReferences.dismissed(state.znode()));
   }
 
   private SubtreeProvisioner newProvisioner(ReconcileState state, DesiredSubtree tree) {
@@ -345,7 +361,10 @@ record SubtreeSynchronizer(
     return new Result(
         condition,
         Optional.of(
-            condition.withMessage("the ACLs do not follow the spec; see the condition Ready")),
+            withRemainingAccess(
+                condition.withMessage("the ACLs do not follow the spec; see the condition Ready"),
+                state,
+                walkStatus)),
         true,
         false,
         Durations.min(
@@ -366,21 +385,7 @@ record SubtreeSynchronizer(
       DesiredSubtree tree,
       Optional<RootZnodeOrigin> origin,
       boolean areAclsCurrent) {
-    var granted = new TreeSet<>(tree.aclPolicy().access().keySet());
-    if (tree.ownership().hasUserOwner()) {
-      granted.add(tree.ownership().owner());
-    }
-    if (!areAclsCurrent) {
-      granted.addAll(tree.aclPolicy().revoked());
-    }
-    var subtreeOwnership =
-        areAclsCurrent ? tree.ownership().withoutExpiredOwners(state.now()) : tree.ownership();
-    var savedState =
-        new SavedSubtreeState(
-            subtreeOwnership,
-            granted,
-            new TreeSet<>(tree.aclPolicy().otherUsers().former()),
-            origin);
+    var savedState = SavedSubtreeState.of(tree, origin, areAclsCurrent, state.now());
     configMaps.write(state.znode(), tree.path(), savedState, state.ensemble(), state.configMap());
     return savedState;
   }
@@ -399,16 +404,19 @@ record SubtreeSynchronizer(
                 .filter(SubtreeOwnership::hasUserOwner)
                 .map(subtreeOwnership -> UserIdentity.toResourceId(subtreeOwnership.owner())),
             walkStatus.logins(),
+            walkStatus.remainingAccess().recreated(),
             savedState,
             Instant.parse(state.znode().getMetadata().getCreationTimestamp())));
   }
 
-  private static ConditionValue readyCondition(
+  private ConditionValue readyCondition(
       ReconcileState state, DesiredSubtree tree, RootZnodeOrigin origin) {
     var text = new StringJoiner("; ").add(READY.message());
     var previousOwners =
         tree.ownership().previousOwners().entrySet().stream()
             .filter(end -> end.getValue().isAfter(state.now()))
+            .filter(end ->
+                users(state, tree).find(end.getKey()).filter(UserIdentity::isRevoked).isEmpty())
             .map(end -> end.getKey() + " until " + end.getValue().truncatedTo(ChronoUnit.SECONDS))
             .toList();
     if (tree.ownership().hasUserOwner() && !previousOwners.isEmpty()) {

@@ -4,6 +4,9 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.api.ZookeeperZnodeSpec;
+import dev.quorate.application.connection.SuperuserCheck;
+import dev.quorate.application.deletion.DeletedUserAclCleaner;
+import dev.quorate.application.deletion.UserFinalizer;
 import dev.quorate.application.sasl.DeletedLoginRemover;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.tree.TreeWalkScheduler;
@@ -37,6 +40,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   private final UserZnodeIndex index = new UserZnodeIndex();
   private final TreeWalkScheduler scheduler;
   private final DeletedLoginRemover loginRemover;
+  private final DeletedUserAclCleaner aclCleaner;
   private final ControlLoop<ZookeeperUser> users;
   private final ControlLoop<ZookeeperZnode> znodes;
 
@@ -74,13 +78,22 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     loginRemover = new DeletedLoginRemover(ensembles, logins, this::isDeleted);
     var secrets =
         new UserSecretWriter(client, index, logins, dependencies.passwordGenerator(), clock);
+    var superuser = new SuperuserCheck(dependencies.sessionFactory());
+    var revoker = new CredentialRevoker(client, logins, index, superuser, clock);
+    aclCleaner =
+        new DeletedUserAclCleaner(
+            client,
+            ensembles,
+            dependencies.sessionFactory(),
+            (cached, revocations) -> index.usersOf(cached, _ -> true, revocations));
     users =
         loops.add(
             ZookeeperUser.class,
             new UserReconciler(
                 lookup,
                 secrets,
-                new CredentialRevoker(client, logins, index, clock),
+                revoker,
+                new UserFinalizer(lookup, cleaningUp(revoker), index::pathsOf, clock),
                 index,
                 StatusReporter.of(
                     client, clock, sink, this::cachedUsers, ZookeeperUserSpec::clusterRef),
@@ -107,6 +120,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 lookup,
                 synchronizer,
                 new ZnodeFinalizer(dependencies.sessionFactory(), index),
+                superuser,
                 znodeStatus,
                 clock),
             (namespace, name) -> {
@@ -123,6 +137,17 @@ public final class UserAndZnodeControllers implements AutoCloseable {
             this::isWatched,
             users::requestReconcile,
             znodes::requestReconcile));
+  }
+
+  /** A revocation may be recorded although a later step of it fails. */
+  private UserFinalizer.Revoker cleaningUp(CredentialRevoker revoker) {
+    return (user, cached, paths) -> {
+      try {
+        return revoker.revokeDeparted(user, cached, paths);
+      } finally {
+        aclCleaner.request(cached.id());
+      }
+    };
   }
 
   private Stream<ZookeeperUser> cachedUsers() {
@@ -158,6 +183,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 EnsembleLookup.format(ResourceID.fromResource(user)).equals(name)
                     && (user.getSpec() == null
                         || user.getSpec().unreadable() != null
+                        || UserFinalizer.covers(user, cluster)
                         || EnsembleLookup.refersTo(cluster, user, user.getSpec().clusterRef())));
   }
 
@@ -186,6 +212,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     loops.startWhenCrdsExist(() -> {
       ensembles.addListener(this::requeueResourcesOf);
       ensembles.addRestoreListener(this::checkRestoredAcls);
+      aclCleaner.start();
     });
     loginRemover.start();
   }
@@ -198,6 +225,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   @Override
   public void close() {
     loginRemover.close();
+    aclCleaner.close();
     loops.close();
     scheduler.close();
   }

@@ -9,6 +9,7 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.application.connection.UserTypeCheck;
+import dev.quorate.application.deletion.UserFinalizer;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
@@ -40,11 +41,15 @@ import java.util.stream.Stream;
  * Reconciles ZookeeperUser resources. Each user gets a Secret with the credentials and connection
  * details that its application needs.
  */
-@ControllerConfiguration(name = "zookeeperuser", fieldManager = Labels.MANAGER)
+@ControllerConfiguration(
+    name = "zookeeperuser",
+    fieldManager = Labels.MANAGER,
+    triggerReconcilerOnAllEvents = true)
 record UserReconciler(
     EnsembleLookup ensembles,
     UserSecretWriter secrets,
     CredentialRevoker revoker,
+    UserFinalizer finalizer,
     UserZnodeIndex index,
     StatusReporter statusReporter,
     InstantSource clock)
@@ -54,11 +59,20 @@ record UserReconciler(
   @Override
   public UpdateControl<ZookeeperUser> reconcile(
       ZookeeperUser user, Context<ZookeeperUser> context) {
-    if (user.isMarkedForDeletion()) {
+    if (context.isPrimaryResourceDeleted()
+        || (user.isMarkedForDeletion() && !user.hasFinalizer(Labels.REVOKE))) {
       return UpdateControl.noUpdate();
     }
     try {
-      return reconcileExisting(user, context);
+      return switch (finalizer.reconcile(user)) {
+        case UserFinalizer.Result.Retry(Duration delay) -> requeueAfter(delay);
+        case UserFinalizer.Result.Wait(ConditionValue cause) ->
+            report(user, Optional.empty(), cause, context);
+        case UserFinalizer.Result.Proceed(var problem) ->
+            user.isMarkedForDeletion()
+                ? UpdateControl.noUpdate()
+                : reconcileExisting(user, problem, context);
+      };
     } catch (RuntimeException e) {
       // A user whose Secret cannot be written must not keep the ZookeeperZnodes of others waiting.
       findClusterId(user)
@@ -74,8 +88,11 @@ record UserReconciler(
         .map(reference -> EnsembleLookup.clusterId(user, reference));
   }
 
+  /** A problem with the finalizer only shows in the status, so that credentials keep working. */
   private UpdateControl<ZookeeperUser> reconcileExisting(
-      ZookeeperUser user, Context<ZookeeperUser> context) {
+      ZookeeperUser user,
+      Optional<ConditionValue> finalizerProblem,
+      Context<ZookeeperUser> context) {
     var cached =
         Optional.ofNullable(user.getSpec())
             .flatMap(spec -> ensembles.findCached(user, spec.clusterRef()));
@@ -91,7 +108,7 @@ record UserReconciler(
         if (!cached.equals(Optional.of(ensemble))) {
           revoker.enforce(user, ensemble);
         }
-        yield provideSecret(user, ensemble, context);
+        yield provideSecretIfAclsCanFollow(user, ensemble, finalizerProblem, context);
       }
       case EnsembleLookup.Result.Paused(ConditionValue blocker) when hasLostSecret(user, context) ->
           reportLostSecret(user, blocker, context);
@@ -181,8 +198,30 @@ record UserReconciler(
     return SpecTypeErrors.toCondition(spec.unreadable());
   }
 
+  /** New credentials that no ACL accepts would lock out the pods that start with them. */
+  private UpdateControl<ZookeeperUser> provideSecretIfAclsCanFollow(
+      ZookeeperUser user,
+      CachedEnsemble ensemble,
+      Optional<ConditionValue> finalizerProblem,
+      Context<ZookeeperUser> context) {
+    var blocker = revoker.superuser().findBlocker(ensemble);
+    if (blocker.isPresent() && hasLostSecret(user, context)) {
+      return reportLostSecret(user, blocker.get(), context);
+    }
+    boolean needsNewCredentials =
+        blocker.isPresent()
+            && (revoker.isPending(user)
+                || UserSecretWriter.readOwned(context.getClient(), user).isEmpty());
+    return needsNewCredentials
+        ? reportUnavailable(user, blocker.get(), context)
+        : provideSecret(user, ensemble, finalizerProblem, context);
+  }
+
   private UpdateControl<ZookeeperUser> provideSecret(
-      ZookeeperUser user, CachedEnsemble ensemble, Context<ZookeeperUser> context) {
+      ZookeeperUser user,
+      CachedEnsemble ensemble,
+      Optional<ConditionValue> finalizerProblem,
+      Context<ZookeeperUser> context) {
     var incompatibility = UserTypeCheck.findBlocker(user.getSpec().type(), ensemble);
     if (incompatibility.isPresent()) {
       return report(user, Optional.empty(), incompatibility.get(), context);
@@ -199,7 +238,12 @@ record UserReconciler(
       case UserSecretWriter.Result.Written(var credentials, var events) -> {
         recordIdentity(user, Optional.of(credentials.userIdentity()));
         statusReporter.events().publish(user, events);
-        yield report(user, Optional.of(credentials), credentials.condition(), context);
+        var ready = credentials.condition();
+        yield report(
+            user,
+            Optional.of(credentials),
+            ready.isTrue() ? finalizerProblem.orElse(ready) : ready,
+            context);
       }
     };
   }

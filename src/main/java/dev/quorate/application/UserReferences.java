@@ -2,16 +2,25 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZnodeAccessSpec;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.model.Labels;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Resolves the users that a ZookeeperZnode names in {@code spec.owner} and {@code spec.access}. A
  * reference is a name or {@code namespace/name}.
  */
 final class UserReferences {
+  /** Keeps the annotations of the ConfigMap within their size limit. */
+  private static final int MAX_DISMISSED = 200;
+
   private UserReferences() {}
 
   static ResourceID parse(String text, ZookeeperZnode znode) {
@@ -41,5 +50,18 @@ final class UserReferences {
       return List.of();
     }
     return spec.access().stream().filter(entry -> entry != null && entry.user() != null).toList();
+  }
+
+  /**
+   * Returns the names of the users that the annotation {@code revoke-users} lists, by their names
+   * in ACLs or by references.
+   */
+  static Set<String> dismissed(ZookeeperZnode znode) {
+    return Arrays.stream(OwnedObjectMetadata.annotation(znode, Labels.REVOKE_USERS).split(",", -1))
+        .map(String::strip)
+        .map(text -> UserIdentity.isName(text) ? text : UserIdentity.nameOf(parse(text, znode)))
+        .filter(UserIdentity::isName)
+        .limit(MAX_DISMISSED)
+        .collect(Collectors.toSet());
   }
 }

@@ -56,10 +56,6 @@ final class UserSecretWriter {
       ConditionValue.ofFalse(
           Reason.REVOKING,
           "the Secret has new credentials; the operator is removing the revoked ones from the ACLs");
-  private static final ClusterEvent REVOKED =
-      ClusterEvent.of(
-          Reason.CREDENTIALS_REVOKED,
-          "the previous credentials are in no ACL that the operator manages; connections that logged in with SASL stay open until the members restart");
 
   /**
    * How long a new user waits for its ZookeeperZnode. Both are often applied together, the user
@@ -136,11 +132,25 @@ final class UserSecretWriter {
                   .formatted(OwnedObjectMetadata.name(user)));
       return new Result.Rejected(withStateOfRecord(revoked, claimed, store));
     }
-    var result = provide(user, existing, ensemble, claimed);
-    return result instanceof Result.Written(var issued, var events)
-        ? new Result.Written(
-            issued.withCondition(withStateOfRecord(issued.condition(), claimed, store)), events)
-        : result;
+    var restored =
+        index
+            .identityOf(ResourceID.fromResource(user))
+            .flatMap(last -> claimed.afterRestore(last, clock.instant()));
+    var dated =
+        restored.or(
+            () -> existing.map(secret -> claimed.datedByLastRestore(secret, clock.instant())));
+    var result = provide(user, existing, ensemble, dated.orElse(claimed));
+    if (!(result instanceof Result.Written(var issued, var events))) {
+      return result;
+    }
+    if (claimed.revocations().listsAsDeparted(issued.userIdentity())) {
+      store.update(all -> all.withUser(issued.userIdentity()));
+    }
+    return new Result.Written(
+        issued.withCondition(withStateOfRecord(issued.condition(), claimed, store)),
+        restored.isPresent() && events.isEmpty()
+            ? List.of(issued.rotationEvent(OwnedObjectMetadata.name(user)))
+            : events);
   }
 
   private Result provide(
@@ -169,7 +179,14 @@ final class UserSecretWriter {
         }
       }
       pending.remove(id);
-      var written = publish(user, existing, ensemble, credentials);
+      var written =
+          publish(
+              user,
+              existing,
+              ensemble,
+              index.hasUnlistedLogin(claimed.name(), ensemble.id())
+                  ? credentials.withUnlistedLogin()
+                  : credentials);
       saslLogins.retireUnused(
           user,
           ensemble,
@@ -222,7 +239,7 @@ final class UserSecretWriter {
     var revocation = CredentialRevoker.Progress.of(user, existing);
     if (revocation.isRunning() && index.aclsContainOnly(user, credentials.userIdentity())) {
       revocation = revocation.complete();
-      events.add(REVOKED);
+      events.add(credentials.revocationEvent());
     }
     var data = secretData(user, existing, ensemble, credentials);
     var annotations = new TreeMap<>(credentials.annotations());

@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.revocation.Departure;
 import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.application.tree.UserIdentity;
@@ -79,6 +80,7 @@ final class UserZnodeIndex {
    * @param owner the user that owns the subtree and uses it as its chroot
    * @param aclUsers the users in the ACLs of the subtree, with the logins that all of these ACLs
    *     contain
+   * @param recreatedUsers the users of which these ACLs also contain logins that no Secret lists
    * @param savedState the state that is saved in the ConfigMap
    */
   record SubtreeEntry(
@@ -86,6 +88,7 @@ final class UserZnodeIndex {
       String path,
       Optional<ResourceID> owner,
       SortedMap<String, UserIdentity> aclUsers,
+      List<String> recreatedUsers,
       SavedSubtreeState savedState,
       Instant created) {
     /** The entry of a ZookeeperZnode whose path was never provisioned. It blocks no user. */
@@ -95,6 +98,7 @@ final class UserZnodeIndex {
             "",
             Optional.empty(),
             Collections.emptySortedMap(),
+            List.of(),
             SavedSubtreeState.NONE,
             Instant.EPOCH);
 
@@ -169,10 +173,8 @@ final class UserZnodeIndex {
    * @param isGranted whether a user has permissions; only then does it count without being admitted
    */
   UserIdentities usersOf(
-      ResourceID cluster,
-      CachedEnsemble cached,
-      Predicate<String> isGranted,
-      Revocations revocations) {
+      CachedEnsemble cached, Predicate<String> isGranted, Revocations revocations) {
+    var cluster = cached.id();
     var ensemble = cached.ensemble();
     var identities = new TreeMap<String, UserIdentity>();
     users.forEach((id, entry) -> {
@@ -192,11 +194,12 @@ final class UserZnodeIndex {
     var saslOwners = new TreeMap<>(cached.sasl().loginOwners());
     saslOwners.replaceAll((_, owner) -> owner.replaceFirst("(.*)/(.*)", "$2.$1"));
     return new UserIdentities(
-        identities,
-        existing,
-        saslOwners,
-        ensemble.auth().sasl().isPresent() && ensemble.auth().kerberos().isEmpty(),
-        revocations::isRevoked);
+            identities,
+            existing,
+            saslOwners,
+            ensemble.auth().sasl().isPresent() && ensemble.auth().kerberos().isEmpty(),
+            revocations::isRevoked)
+        .withRevoked(revocations.findDeparted(Departure::absent), revocations.departedSaslOwners());
   }
 
   /**
@@ -368,6 +371,32 @@ final class UserZnodeIndex {
         return inAllSubtrees(resource, found -> found.logins().containsAll(logins));
       }
     };
+  }
+
+  /** Returns the paths of the subtrees that have the user in their ACLs. */
+  List<String> pathsOf(ResourceID user, ResourceID cluster) {
+    return subtreesOf(cluster)
+        .filter(subtree -> subtree.users().anyMatch(user::equals))
+        .map(SubtreeEntry::path)
+        .sorted()
+        .toList();
+  }
+
+  /** Returns whether ACLs contain a login of the user that its Secret does not list. */
+  boolean hasUnlistedLogin(String name, ResourceID cluster) {
+    return subtreesOf(cluster).anyMatch(subtree -> subtree.recreatedUsers().contains(name));
+  }
+
+  private Stream<SubtreeEntry> subtreesOf(ResourceID cluster) {
+    return subtrees.values().stream().filter(subtree -> subtree.cluster().equals(cluster));
+  }
+
+  /** Returns a user that the resource names, and that no longer exists in a watched namespace. */
+  Optional<ResourceID> findDeletedUser(ZookeeperZnode znode) {
+    return UserReferences.all(znode).stream()
+        .filter(user -> controllers.isWatched().test(user.getNamespace().orElseThrow()))
+        .filter(controllers.userExists().negate())
+        .findFirst();
   }
 
   /** Returns whether all ACLs that contain the user have exactly the logins of this identity. */

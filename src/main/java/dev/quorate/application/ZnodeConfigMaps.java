@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,6 +46,7 @@ record ZnodeConfigMaps(KubernetesClient client) {
       return new SavedSubtreeState(
           new SubtreeOwnership(annotation(Labels.OWNER), previousOwners),
           parseNames(annotation(Labels.GRANTED)),
+          parseNames(annotation(Labels.GRANTED_BELOW)),
           parseNames(annotation(Labels.FORMER_USERS)),
           RootZnodeOrigin.parse(annotation(Labels.TOP_NODE)));
     }
@@ -88,9 +90,18 @@ record ZnodeConfigMaps(KubernetesClient client) {
     annotations.put(Labels.OWNER, savedState.ownership().owner());
     annotations.put(Labels.FORMER_OWNERS, SubtreeOwnership.formatExpiries(previousOwners));
     annotations.put(Labels.TOP_NODE, savedState.rootOrigin().map(RootZnodeOrigin::text).orElse(""));
-    if (!savedState.formerUsers().isEmpty()) {
-      annotations.put(Labels.FORMER_USERS, String.join(",", savedState.formerUsers()));
-    }
+    // An annotation that exists is emptied, so that the comparison below notices the change.
+    Map.of(
+            Labels.FORMER_USERS,
+            savedState.formerUsers(),
+            Labels.GRANTED_BELOW,
+            savedState.grantedBelow())
+        .forEach((key, names) -> {
+          if (!names.isEmpty()
+              || (current.configMap() != null && !current.annotation(key).isEmpty())) {
+            annotations.put(key, String.join(",", names));
+          }
+        });
     var metadata = OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations);
     var data = ConnectionDetails.entries(ensemble.ensemble(), ensemble.topology(), path);
     var writer = new ObjectWriter(client);

@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.deletion.CascadingDeletionDetector;
 import dev.quorate.application.tree.SubtreeProvisioner;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;

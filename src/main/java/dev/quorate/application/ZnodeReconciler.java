@@ -6,6 +6,8 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.api.ZookeeperZnodeStatus;
 import dev.quorate.application.SubtreeSynchronizer.Result;
+import dev.quorate.application.connection.SuperuserCheck;
+import dev.quorate.application.deletion.CascadingDeletionDetector;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ConditionValue;
@@ -41,6 +43,7 @@ record ZnodeReconciler(
     EnsembleLookup ensembles,
     SubtreeSynchronizer synchronizer,
     ZnodeFinalizer finalizer,
+    SuperuserCheck superuser,
     StatusReporter statusReporter,
     InstantSource clock)
     implements Reconciler<ZookeeperZnode> {
@@ -57,9 +60,13 @@ record ZnodeReconciler(
     }
     return switch (ensembles.find(znode, znode.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
-          synchronize(znode, ensemble, context);
+          superuser
+              .findBlocker(ensemble)
+              .map(blocker -> reject(znode, blocker, context))
+              .orElseGet(() -> synchronize(znode, ensemble, context));
       case EnsembleLookup.Result.Paused(ConditionValue condition) ->
           reportLostConfigMap(znode, condition, context)
+              .or(() -> reportDeletedUser(znode, condition, context))
               .orElseGet(() -> keepStatusIfCurrent(znode, condition, context));
       case EnsembleLookup.Result.NotReady(ConditionValue condition)
           when !ensembles.isCached(znode, znode.getSpec().clusterRef()) ->
@@ -141,6 +148,19 @@ record ZnodeReconciler(
             reject(
                 znode, OwnedObjectMetadata.withMissingObject("ConfigMap", znode, blocker), context))
         : Optional.empty();
+  }
+
+  /** The ACLs of a paused ensemble do not change, even if the deletion has revoked the user. */
+  private Optional<UpdateControl<ZookeeperZnode>> reportDeletedUser(
+      ZookeeperZnode znode, ConditionValue blocker, Context<ZookeeperZnode> context) {
+    return synchronizer
+        .index()
+        .findDeletedUser(znode)
+        .filter(_ -> ZnodePath.wasProvisioned(znode))
+        .map(user ->
+            "ZookeeperUser %s does not exist, but its credentials may still work: %s"
+                .formatted(EnsembleLookup.format(user), blocker.message()))
+        .map(text -> reject(znode, ConditionValue.ofFalse(Reason.USER_MISSING, text), context));
   }
 
   /** The users that a new resource names are often applied together with it. */

@@ -158,6 +158,7 @@ record ZnodeSpecResolver(
     var owner = UserReferences.owner(znode).map(UserIdentity::nameOf);
     var access = permissionsByUser();
     var revoked = new TreeSet<>(savedState.granted());
+    revoked.addAll(UserReferences.dismissed(znode));
     revoked.removeAll(access.keySet());
     owner.ifPresent(revoked::remove);
     // A previous owner that was listed in spec.access and then removed loses its access
@@ -177,7 +178,11 @@ record ZnodeSpecResolver(
                 Collections.emptySortedSet(),
                 Collections.emptySortedSet(),
                 protectsAll(),
-                new AclPolicy.OtherUsers(protectsAll(), Set.of(), formerUsers(revoked)))
+                new AclPolicy.OtherUsers(
+                    protectsAll(),
+                    Set.of(),
+                    formerUsers(revoked),
+                    grantedBelow(access.keySet(), revoked)))
             .withOwnership(subtreeOwnership, now);
     return toDesiredSubtree(
         subtreeOwnership, rule, ZnodeQuotaParser.parse(spec.quota(), ensemble, competitors));
@@ -186,6 +191,18 @@ record ZnodeSpecResolver(
   private boolean protectsAll() {
     return znode.getSpec().protect() == ZnodeProtection.EVERYTHING
         && UserReferences.owner(znode).isPresent();
+  }
+
+  /** A grant stays below the root when {@code spec.protect} no longer applies it there. */
+  private Set<String> grantedBelow(Set<String> access, Set<String> revoked) {
+    var dismissed = UserReferences.dismissed(znode);
+    return Stream.concat(
+            access.stream()
+                .filter(name -> protectsAll() || savedState.grantedBelow().contains(name)),
+            revoked.stream()
+                .filter(
+                    name -> dismissed.contains(name) || savedState.grantedBelow().contains(name)))
+        .collect(Collectors.toSet());
   }
 
   /** Records chosen logins in advance, because a user may be deleted while it has a grant. */
@@ -198,7 +215,9 @@ record ZnodeSpecResolver(
                     .filter(UserIdentity::isSasl)
                     .filter(login -> !login.equals(UserIdentity.saslLogin(user.name())))
                     .map(login -> AclPolicy.OtherUsers.loginRecord(user.name(), login)));
+    boolean isNewAdoption = !isProvisioned && Boolean.TRUE.equals(znode.getSpec().adopt());
     return Stream.of(
+            Stream.of(AclPolicy.OtherUsers.ANY_USER).filter(_ -> isNewAdoption),
             revoked.stream(),
             revoked.stream().map(UserIdentity::abbreviate),
             revoked.stream().flatMap(this::saslLoginsOf),
@@ -242,7 +261,8 @@ record ZnodeSpecResolver(
         new AclPolicy.OtherUsers(
             protectsAll() && competitors.findPathConflict(true).isEmpty(),
             exempt,
-            savedState.formerUsers());
+            savedState.formerUsers(),
+            Set.of());
     return toDesiredSubtree(
         savedState.ownership(),
         AclPolicy.preserving(savedState.ownership(), otherUsers, now),

@@ -232,6 +232,12 @@ public final class Labels {
    */
   public static final String REVOKE_AT = GROUP + "/revoke-at";
 
+  /** The finalizer of a ZookeeperUser whose deletion revokes its credentials. */
+  public static final String REVOKE = GROUP + "/revoke";
+
+  /** Annotation on a ZookeeperUser with that finalizer: its UID, its ensemble and its subtrees. */
+  public static final String ISSUED_FOR = GROUP + "/issued-for";
+
   /** Secret label: the ZookeeperUser that the Secret belongs to. */
   public static final String USER = GROUP + "/user";
 
@@ -268,6 +274,9 @@ public final class Labels {
   /** The finalizer of a ZookeeperZnode whose deletion requires cleanup in the ensemble. */
   public static final String ZNODE_FINALIZER = GROUP + "/znode";
 
+  /** Annotation on a ZookeeperZnode: deleted or replaced users that lose their access to it. */
+  public static final String REVOKE_USERS = GROUP + "/revoke-users";
+
   /** ConfigMap label: the ZookeeperZnode that the ConfigMap belongs to. */
   public static final String ZNODE = GROUP + "/znode";
 
@@ -279,6 +288,9 @@ public final class Labels {
 
   /** ConfigMap annotation: the users to whom the operator has granted permissions. */
   public static final String GRANTED = GROUP + "/granted";
+
+  /** ConfigMap annotation: the users whose permissions the operator has written below the root. */
+  public static final String GRANTED_BELOW = GROUP + "/granted-below";
 
   /** ConfigMap annotation: the users and SASL logins that once had a grant. */
   public static final String FORMER_USERS = GROUP + "/former-users";

@@ -13,10 +13,8 @@ import dev.quorate.runtime.loop.LoopHealth;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.LogUploadRequest;
-import dev.quorate.zookeeper.Login;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.SaslRevisionProbe;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,10 +33,11 @@ record ResourceControllers(
       OpenShiftDetector openShiftDetector,
       ClusterReconciler.Settings settings,
       ValidationTables tables) {
+    var sessions = new SuperuserSessions(dependencies.client(), ensembles);
     return new ResourceControllers(
-        new UserAndZnodeControllers(applicationDependencies(dependencies), ensembles),
+        new UserAndZnodeControllers(applicationDependencies(dependencies, sessions), ensembles),
         new BackupControllers(
-            backupDependencies(dependencies, image, openShiftDetector), ensembles),
+            backupDependencies(dependencies, sessions, image, openShiftDetector), ensembles),
         pravegaControllers(dependencies, settings, tables));
   }
 
@@ -61,20 +60,11 @@ record ResourceControllers(
   }
 
   private static UserAndZnodeControllers.Dependencies applicationDependencies(
-      SharedDependencies dependencies) {
-    var admin = new CuratorZooKeeperAdmin(MemberAccess.ADMIN_TIMEOUTS);
+      SharedDependencies dependencies, SuperuserSessions sessions) {
     return new UserAndZnodeControllers.Dependencies(
         resourceLoopSettings(dependencies),
         dependencies.installation(),
-        ensemble -> {
-          var session =
-              admin.openTreeSession(
-                  ensemble.connectAddresses(),
-                  MemberAccess.superuser(dependencies.client(), ensemble.ensemble().names())
-                      .orElseGet(Login.Anonymous::new));
-          ensemble.ensemble().auth().sasl().ifPresent(_ -> session.keepScheme("sasl"));
-          return session;
-        },
+        sessions::open,
         new SaslRevisionProbe(dependencies.config().probeTimeout())::read,
         MemberAccess.passwordGenerator(),
         dependencies.eventSink(),
@@ -83,6 +73,7 @@ record ResourceControllers(
 
   private static BackupControllers.Dependencies backupDependencies(
       SharedDependencies dependencies,
+      SuperuserSessions sessions,
       BackupImageResolver image,
       OpenShiftDetector openShiftDetector) {
     return new BackupControllers.Dependencies(
@@ -90,7 +81,7 @@ record ResourceControllers(
         dependencies.installation(),
         image,
         () -> openShiftDetector.get().orElse(false),
-        ensemble -> requestLogUpload(dependencies.client(), ensemble),
+        ensemble -> requestLogUpload(sessions, ensemble),
         dependencies.config().diagnosis().readMemberLogs()
             ? new JobLogReader(dependencies.client())
             : _ -> List.of(),
@@ -120,12 +111,9 @@ record ResourceControllers(
     return group;
   }
 
-  private static void requestLogUpload(KubernetesClient client, CachedEnsemble ensemble) {
+  private static void requestLogUpload(SuperuserSessions sessions, CachedEnsemble ensemble) {
     var names = ensemble.ensemble().names();
-    var login = MemberAccess.superuser(client, names).orElseGet(Login.Anonymous::new);
-    try (var session =
-        new CuratorZooKeeperAdmin(MemberAccess.ADMIN_TIMEOUTS)
-            .openTreeSession(ensemble.connectAddresses(), login)) {
+    try (var session = sessions.open(ensemble)) {
       LogUploadRequest.send(session);
     } catch (RequestFailedException e) {
       LOG.info(

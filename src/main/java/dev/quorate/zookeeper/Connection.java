@@ -3,8 +3,11 @@ package dev.quorate.zookeeper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.curator.RetryPolicy;
+import org.apache.curator.framework.AuthInfo;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.zookeeper.Watcher;
@@ -42,6 +45,11 @@ final class Connection implements AutoCloseable {
    * @param servers as {@code host:port}
    */
   Connection(List<String> servers, Login login, Timeouts timeouts) {
+    this(servers, login, List.of(), timeouts);
+  }
+
+  /** Also sends further passwords of the superuser, of which a server may know any one. */
+  Connection(List<String> servers, Login login, List<String> passwords, Timeouts timeouts) {
     this.timeouts = timeouts;
     var builder =
         CuratorFrameworkFactory.builder()
@@ -51,9 +59,13 @@ final class Connection implements AutoCloseable {
             .retryPolicy(NO_RETRIES)
             .ensembleTracker(false)
             .zkClientConfig(ClientSettings.of(servers, login, timeouts.request()));
-    login
-        .digestCredentials()
-        .ifPresent(credentials -> builder.authorization("digest", credentials));
+    var further =
+        passwords.stream().map(password -> new Login.Superuser(password, Optional.empty()));
+    builder.authorization(
+        Stream.<Login>concat(Stream.of(login), further)
+            .flatMap(each -> each.digestCredentials().stream())
+            .map(credentials -> new AuthInfo("digest", credentials))
+            .toList());
     curator = builder.build();
     curator.start();
   }
@@ -74,6 +86,12 @@ final class Connection implements AutoCloseable {
 
   ZooKeeper zooKeeper() throws Exception {
     return curator.getZookeeperClient().getZooKeeper();
+  }
+
+  /** Returns whether the server has authenticated this session as the superuser. */
+  boolean isSuperuser() throws Exception {
+    return zooKeeper().whoAmI().stream()
+        .anyMatch(identity -> identity.getAuthScheme().equals("super"));
   }
 
   Duration requestTimeout() {

@@ -91,10 +91,7 @@ final class CuratorAdminSession implements AdminSession {
 
   /** Returns whether the server has authenticated this session as the superuser. */
   AdminResult<Boolean> isSuperuser() {
-    return send(() ->
-        new Done<>(
-            connection.zooKeeper().whoAmI().stream()
-                .anyMatch(identity -> identity.getAuthScheme().equals("super"))));
+    return send(() -> new Done<>(connection.isSuperuser()));
   }
 
   private void sync() throws Exception {

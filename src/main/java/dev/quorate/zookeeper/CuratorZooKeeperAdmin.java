@@ -50,4 +50,10 @@ public final class CuratorZooKeeperAdmin implements ZooKeeperAdmin {
   public TreeSession openTreeSession(List<String> servers, Login login) {
     return new TreeSession(new Connection(servers, login, timeouts));
   }
+
+  /** Like {@link #openTreeSession(List, Login)}, for servers that may have an older password. */
+  public TreeSession openTreeSession(
+      List<String> servers, Login login, List<String> previousPasswords) {
+    return new TreeSession(new Connection(servers, login, previousPasswords, timeouts));
+  }
 }

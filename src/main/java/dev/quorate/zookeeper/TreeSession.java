@@ -296,6 +296,11 @@ public final class TreeSession implements AutoCloseable {
     return changed;
   }
 
+  /** Returns whether the server has authenticated this session as the superuser. */
+  public boolean isSuperuser() throws RequestFailedException {
+    return connection.call(() -> connection.isSuperuser());
+  }
+
   /** Reads a znode's data; empty if the znode does not exist. */
   public Optional<String> read(String path) throws RequestFailedException {
     return connection.call(() -> {

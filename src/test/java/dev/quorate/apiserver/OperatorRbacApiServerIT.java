@@ -97,7 +97,7 @@ class OperatorRbacApiServerIT {
     zk.await("the set is replaced", () -> isUsed(zk, "delete apps/statefulsets"));
     zk.awaitReady();
     // A resource that leaves data in the ensemble gets a finalizer.
-    zk.apply(Manifests.user("default", "app", "Password"));
+    zk.apply(Manifests.user("default", "app", "Password, whenDeleted: Revoke"));
     zk.apply(Manifests.znode("default", "app", "owner: app\n  quota: {nodes: 9}"));
     zk.apply(Manifests.backup("default", "first"));
     zk.apply(

@@ -77,6 +77,9 @@ final class UserZnodeFixture implements AutoCloseable {
   /** The namespaces that the operator watches after its next start; empty for all. */
   Set<String> watched = Set.of();
 
+  /** The client of the operator after its next start. */
+  KubernetesClient operatorClient;
+
   boolean requiresTls;
   Optional<KerberosSettings> kerberos = Optional.empty();
 
@@ -136,6 +139,7 @@ final class UserZnodeFixture implements AutoCloseable {
   private UserZnodeFixture(Optional<ApiServer> api, KubernetesClient client, String... namespaces) {
     this.api = api;
     this.client = client;
+    operatorClient = client;
     for (var kind : List.of("zookeeperusers", "zookeeperznodes")) {
       apply(Path.of("crds", kind + ".zookeeper.quorate.dev.yaml"));
     }
@@ -223,7 +227,7 @@ final class UserZnodeFixture implements AutoCloseable {
         new UserAndZnodeControllers(
             new UserAndZnodeControllers.Dependencies(
                 new ControllerGroup.SharedContext(
-                    client,
+                    operatorClient,
                     new LoopSettings(watched, 4, Duration.ofSeconds(1), TIMEOUT, _ -> {}),
                     new OperatorMeters(new SimpleMeterRegistry()),
                     _ -> {}),
@@ -287,7 +291,7 @@ final class UserZnodeFixture implements AutoCloseable {
                     new TreeMap<>(Map.of("zk-0", server.address())),
                     List.of("zk-0"))
                 : SaslState.OFF,
-            new RunningSettings(true, false, Set.of())));
+            new RunningSettings(true, false, Set.of(), false)));
   }
 
   /** Reports the end of a ZookeeperRestore, as its controller does. */

@@ -119,6 +119,11 @@ class WarningsApiServerIT {
     assertThat(dryRun(user.replace("zk, namespace: default", "zk"))).doesNotContain("Warning");
     assertThat(dryRun(user.replace("zk, namespace: default", "zk, namespace: b")))
         .contains("spec.clusterRef");
+
+    var revoking = Manifests.user("default", "app", "Password, whenDeleted: Revoke");
+    assertThat(dryRun(revoking.replace("name: zk", "name: other"))).contains("spec.clusterRef");
+    kubectl.runOrFail(revoking, "apply", "-f", "-");
+    assertThat(dryRun(revoking.replace("name: zk", "name: other"))).doesNotContain("Warning");
   }
 
   private String dryRun(String manifest) {

@@ -111,6 +111,12 @@ class RevocationIT extends EnsembleTestBase {
     cluster.await(() ->
         assertThat(secret.get().getMetadata().getAnnotations())
             .containsEntry(Labels.REVOKE_AT, "now"));
+    cluster.await(() ->
+        assertThat(kubernetes.v1().events().inNamespace("default").list().getItems())
+            .filteredOn(event -> event.getInvolvedObject().getName().equals(name))
+            .filteredOn(event -> event.getReason().equals("CredentialsRevoked"))
+            .extracting(event -> event.getMessage().contains("SASL"))
+            .containsExactly(name.equals("sasl")));
   }
 
   @Test
@@ -198,5 +204,29 @@ class RevocationIT extends EnsembleTestBase {
     restore(reporter, "restore", ZK, "--backup", "before", "--yes", "--wait");
 
     assertThat(liveMembers.uids()).doesNotContainAnyElementsOf(before);
+  }
+
+  @Test
+  @Order(4)
+  void deletionRevokesEveryTypeOfUserAndRecreatedOnesWork() throws Exception {
+    for (var name : USERS) {
+      var deleted = login(name);
+      var manifest = Manifests.user("default", name, deleted.type() + ", whenDeleted: Revoke");
+      var resource =
+          kubernetes.resources(ZookeeperUser.class).inNamespace("default").withName(name);
+      user.apply(manifest);
+      cluster.await(() -> assertThat(resource.get().getFinalizers()).isNotEmpty());
+      try (var open = deleted.connect(cluster)) {
+        assertThat(open.permissions(CHILD)).contains("r");
+
+        resource.delete();
+
+        cluster.await(() -> assertThat(open.permissions(CHILD)).isEmpty());
+      }
+      cluster.await(() -> assertThat(resource.get()).isNull());
+      revoked.add(deleted);
+      user.apply(manifest);
+      awaitOnlyCurrentCredentialsWork();
+    }
   }
 }

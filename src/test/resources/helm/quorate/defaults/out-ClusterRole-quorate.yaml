@@ -38,6 +38,7 @@ rules:
   verbs:
   - "list"
   - "watch"
+  - "patch"
 - apiGroups:
   - "zookeeper.quorate.dev"
   resources:

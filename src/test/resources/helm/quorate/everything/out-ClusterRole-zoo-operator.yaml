@@ -39,6 +39,7 @@ rules:
   verbs:
   - "list"
   - "watch"
+  - "patch"
 - apiGroups:
   - "zookeeper.quorate.dev"
   resources:

@@ -317,10 +317,12 @@ spec:
   - expression: "oldObject == null || !has(oldObject.spec.clusterRef) || [object.spec.clusterRef.name,\
       \ 'namespace' in object.spec.clusterRef ? object.spec.clusterRef['namespace']\
       \ : oldObject.metadata['namespace']] == [oldObject.spec.clusterRef.name, 'namespace'\
-      \ in oldObject.spec.clusterRef ? oldObject.spec.clusterRef['namespace'] : oldObject.metadata['namespace']]"
+      \ in oldObject.spec.clusterRef ? oldObject.spec.clusterRef['namespace'] : oldObject.metadata['namespace']]\
+      \ || [object, oldObject].all(o, has(o.spec.whenDeleted) && o.spec.whenDeleted\
+      \ == 'Revoke')"
     message: "spec.clusterRef: the user keeps its access to the previous ensemble,\
-      \ and revocations no longer reach it. To end that access, change the field back\
-      \ and revoke the user first"
+      \ and revocations no longer reach it. To end that access, change the field back,\
+      \ and first set spec.whenDeleted to Revoke"
   variables:
   - expression: "has(object.spec.config) ? object.spec.config.filter(k, object.spec.config[k]\
       \ != null) : []"

@@ -29,8 +29,8 @@ public final class Permissions {
           Permission.of(
               "zookeeper.quorate.dev",
               "zookeeperusers",
-              "list watch",
-              "Read the users for which the operator creates credentials."),
+              "list watch patch",
+              "Read the users for which the operator creates credentials, and add a finalizer to those that have `whenDeleted: Revoke`."),
           Permission.of(
               "zookeeper.quorate.dev",
               "zookeeperznodes",

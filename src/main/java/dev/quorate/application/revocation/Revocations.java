@@ -2,14 +2,18 @@ package dev.quorate.application.revocation;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.SaslLogin;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The record of an ensemble's revoked credentials. Every password, certificate subject and Kerberos
@@ -27,6 +31,7 @@ public final class Revocations {
   private final String clusterNamespace;
   private final SortedMap<String, String> texts;
   private final Set<String> fingerprints = new HashSet<>();
+  private final SortedMap<String, Revocation> departed = new TreeMap<>();
 
   /**
    * Parses the record.
@@ -40,6 +45,9 @@ public final class Revocations {
       var entry = of(name);
       fingerprints.addAll(entry.logins());
       fingerprints.addAll(entry.principals());
+      if (!entry.departure().equals(Departure.NONE)) {
+        departed.put(name, entry);
+      }
     }
   }
 
@@ -75,6 +83,14 @@ public final class Revocations {
   /** Returns the login under which a digest from the members' Secret is recorded. */
   public static String saslPassword(String name, String digest) {
     return "password:" + name + ":" + digest;
+  }
+
+  /**
+   * Returns the logins under which all passwords of an entry of the members' Secret are recorded.
+   */
+  public static Stream<String> saslPasswords(SaslLogin login) {
+    return login.revoke("").lifecycle().revoked().stream()
+        .map(digest -> saslPassword(login.name(), digest));
   }
 
   /** Returns whether the record has no more space for the namespace of this user. */
@@ -118,6 +134,34 @@ public final class Revocations {
     return contains(name) && isFull(name) ? of(name).logins().size() : MAX_LOGINS_PER_USER;
   }
 
+  /** Returns the names of the users that have left the ensemble, and whose entry matches. */
+  public List<String> findDeparted(Predicate<Departure> filter) {
+    return departed.keySet().stream()
+        .filter(name -> filter.test(departed.get(name).departure()))
+        .toList();
+  }
+
+  /** Returns the departed user of each SASL name that no user has had since. */
+  public Map<String, String> departedSaslOwners() {
+    var owners = new TreeMap<String, String>();
+    departed.forEach(
+        (name, entry) -> entry.departure().saslNames().forEach(sasl -> owners.put(sasl, name)));
+    return owners;
+  }
+
+  /** Records that a user has credentials, so its name and logins belong to no departed user. */
+  public Revocations withUser(UserIdentity user) {
+    var next = new TreeMap<>(texts);
+    departed.forEach((name, entry) ->
+        next.put(name, format(entry.withUser(name.equals(user.name()), user.logins()))));
+    return next.equals(texts) ? this : new Revocations(clusterNamespace, next);
+  }
+
+  /** Returns whether {@link #withUser} would change the record. */
+  public boolean listsAsDeparted(UserIdentity user) {
+    return !withUser(user).texts.equals(texts);
+  }
+
   /** Makes a Kerberos principal usable again. */
   public Revocations withoutPrincipal(String login) {
     var next = new TreeMap<>(texts);
@@ -137,6 +181,10 @@ public final class Revocations {
   }
 
   private static String format(Revocation entry) {
-    return entry.equals(Revocation.UNKNOWN) ? "" : JSON.valueToTree(entry).toString();
+    ObjectNode json = JSON.valueToTree(entry);
+    if (entry.departure().equals(Departure.NONE)) {
+      json.remove("departure");
+    }
+    return entry.equals(Revocation.UNKNOWN) ? "" : json.toString();
   }
 }

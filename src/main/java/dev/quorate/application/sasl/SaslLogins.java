@@ -201,7 +201,8 @@ public record SaslLogins(
     };
   }
 
-  private Stream<SaslLogin> entriesOf(ZookeeperUser user, CachedEnsemble ensemble) {
+  /** Returns the user's entries in the members' Secret. */
+  public Stream<SaslLogin> entriesOf(ZookeeperUser user, CachedEnsemble ensemble) {
     return SaslUsersSecret.find(client, ensemble).stream()
         .flatMap(secret -> secret.logins().values().stream())
         .filter(ownedBy(user));
@@ -287,9 +288,17 @@ public record SaslLogins(
    * @param isDeleted receives the owner of a login
    */
   synchronized void removeDeleted(CachedEnsemble ensemble, Predicate<String> isDeleted) {
-    if (ensemble.sasl().loginOwners().values().stream().noneMatch(isDeleted)) {
-      return;
+    if (ensemble.sasl().loginOwners().values().stream().anyMatch(isDeleted)) {
+      remove(ensemble, isDeleted);
     }
+  }
+
+  /** Removes the logins of a user that has left the ensemble. */
+  public void remove(ZookeeperUser user, CachedEnsemble ensemble) {
+    remove(ensemble, LoginUpdate.ownerOf(user)::equals);
+  }
+
+  private synchronized void remove(CachedEnsemble ensemble, Predicate<String> isDeleted) {
     SaslUsersSecret.find(client, ensemble)
         .ifPresent(secret -> {
           var names =

@@ -4,6 +4,7 @@ import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -54,19 +55,47 @@ public record AclPolicy(
    * @param areRemoved whether their entries are removed, however they got into an ACL
    * @param exempt the users that keep their entries while the spec is rejected
    * @param former the names and chosen SASL logins of users that once had a grant, by which their
-   *     entries are recognized after they have been deleted; see also {@link #loginRecord}
+   *     entries are recognized after they have been deleted; see also {@link #loginRecord} and
+   *     {@link #ANY_USER}
+   * @param grantedBelow the users whose grant was written into the ACLs below the root, so that its
+   *     reduction or end must reach these ACLs too
    */
-  public record OtherUsers(boolean areRemoved, Set<String> exempt, Set<String> former) {
-    static final OtherUsers KEPT = new OtherUsers(false, Set.of(), Set.of());
+  public record OtherUsers(
+      boolean areRemoved, Set<String> exempt, Set<String> former, Set<String> grantedBelow) {
+    /**
+     * The element of {@code former} that stands for every name that a user could have. It lasts
+     * from an adoption until such entries have been removed once, because the data may come from a
+     * different namespace.
+     */
+    public static final String ANY_USER = "*";
+
+    static final OtherUsers KEPT = new OtherUsers(false, Set.of(), Set.of(), Set.of());
 
     public OtherUsers {
       exempt = Set.copyOf(exempt);
       former = Set.copyOf(former);
+      grantedBelow = Set.copyOf(grantedBelow);
     }
 
     /** Returns the element of {@code former} that links a chosen SASL login to its user. */
     public static String loginRecord(String name, String login) {
       return name + "=" + login;
+    }
+
+    /** Returns the user of each recorded SASL name, for the given users. */
+    public Map<String, String> saslOwners(Collection<String> names) {
+      var owners = new TreeMap<String, String>();
+      for (var name : names) {
+        var prefix = loginRecord(name, UserIdentity.saslLogin(""));
+        former.stream()
+            .filter(element -> element.startsWith(prefix))
+            .forEach(element -> owners.put(element.substring(prefix.length()), name));
+      }
+      return owners;
+    }
+
+    private boolean isFormer(String name) {
+      return former.contains(name) || (former.contains(ANY_USER) && UserIdentity.isName(name));
     }
   }
 
@@ -128,6 +157,11 @@ public record AclPolicy(
         || otherUsers.exempt().contains(name);
   }
 
+  /** Returns whether a user that has had a grant has lost it to the current owner and grants. */
+  boolean hasReplaced(String name) {
+    return SubtreeOwnership.isUser(owner) && grantedUsers().noneMatch(name::equals);
+  }
+
   /** Returns whether both policies allow the same access. */
   boolean hasSameGrantsAs(AclPolicy other) {
     return owner.equals(other.owner)
@@ -141,8 +175,7 @@ public record AclPolicy(
     return otherUsers.former().contains(entry.identity())
         || userIdentities
             .findUserName(entry)
-            .filter(name ->
-                userIdentities.existing().contains(name) || otherUsers.former().contains(name))
+            .filter(name -> userIdentities.existing().contains(name) || otherUsers.isFormer(name))
             .isPresent();
   }
 
@@ -152,6 +185,7 @@ public record AclPolicy(
   boolean isUnexpected(AclEntry entry, UserIdentities userIdentities) {
     return SubtreeOwnership.isUser(owner)
         && !entry.isForAnyone()
+        && !UserIdentity.isPlaceholder(entry)
         && findUserName(entry, userIdentities)
             .filter(name -> admits(name) || revoked.contains(name) || expiredOwners.contains(name))
             .isEmpty();
@@ -229,7 +263,7 @@ public record AclPolicy(
   }
 
   private List<AclEntry> aclInsteadOfEmpty(List<AclEntry> current, AclBuilder builder) {
-    if (otherUsers.areRemoved()) {
+    if (otherUsers.areRemoved() || !otherUsers.grantedBelow().isEmpty()) {
       builder.grant(owner, Permission.ALL);
     }
     return builder.isEmpty() ? current : builder.build();
@@ -248,7 +282,7 @@ public record AclPolicy(
   }
 
   /** Also recognizes the chosen login of a user that was deleted before it lost its grant. */
-  private Optional<String> findUserName(AclEntry entry, UserIdentities userIdentities) {
+  Optional<String> findUserName(AclEntry entry, UserIdentities userIdentities) {
     var name = userIdentities.findUserName(entry);
     if (name.filter(userIdentities.existing()::contains).isPresent()) {
       return name;
@@ -292,12 +326,13 @@ public record AclPolicy(
     if (appliesGrants && access.containsKey(name)) {
       return access.get(name);
     }
-    if (previousOwners.contains(name) && access.containsKey(name)) {
+    boolean isGrantedHere = appliesGrants || otherUsers.grantedBelow().contains(name);
+    if (access.containsKey(name) && (isGrantedHere || previousOwners.contains(name))) {
       return entry.permissions().stream()
           .filter(access.get(name)::contains)
           .collect(Collectors.toSet());
     }
-    return appliesGrants && revoked.contains(name) ? NONE : entry.permissions();
+    return isGrantedHere && revoked.contains(name) ? NONE : entry.permissions();
   }
 
   private boolean mustBeRemoved(AclEntry entry, String name, UserIdentities userIdentities) {

@@ -85,6 +85,7 @@ public record SubtreeProvisioner(
             .flatMap(node -> node.acl().stream())
             .filter(entry -> !Collections.disjoint(entry.permissions(), DELETE_OR_ADMIN))
             .filter(entry -> !userIdentities.findUserName(entry).equals(owner))
+            .filter(entry -> !UserIdentity.isPlaceholder(entry))
             .toList();
     if (others.isEmpty()) {
       return Optional.empty();

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * every client. It updates a znode before it lists the children, because a client that is losing
  * its access can create children until then.
  */
-final class TreeWalk {
+public final class TreeWalk {
   /** The number of znodes that are requested together. */
   private static final int BATCH_SIZE = 200;
 
@@ -41,6 +41,7 @@ final class TreeWalk {
   private TreeWalkResult.OpenZnodes worldReadable = TreeWalkResult.OpenZnodes.NONE;
   private UngrantedEntries found = UngrantedEntries.NONE;
   private UngrantedEntries remaining = UngrantedEntries.NONE;
+  private RemainingAccess remainingAccess = RemainingAccess.NONE;
   private int descendants;
   private boolean hasMixedLogins;
   private boolean complete = true;
@@ -68,7 +69,7 @@ final class TreeWalk {
         walk.descendants,
         walk.worldWritable,
         walk.worldReadable,
-        new TreeWalkResult.Ungranted(walk.found, walk.remaining),
+        new TreeWalkResult.Ungranted(walk.found, walk.remaining, walk.remainingAccess),
         walk.hasMixedLogins,
         walk.complete,
         clock.instant(),
@@ -84,6 +85,30 @@ final class TreeWalk {
       throws RequestFailedException {
     var descendants = paths.stream().filter(path -> !path.equals(target.tree().path())).toList();
     new TreeWalk(session, target).updateAcls(session.readAcl(descendants));
+  }
+
+  /**
+   * Gives the users their current logins in a subtree and its ancestors, and changes no grant.
+   *
+   * @return whether every ACL was updated
+   */
+  public static boolean updateLogins(TreeSession session, String path, UserIdentities users)
+      throws RequestFailedException {
+    var none = new DesiredSubtree.Neighbors(Set.of(), Set.of(), Set.of(), Set.of());
+    var tree =
+        new DesiredSubtree(
+            path,
+            SubtreeOwnership.UNKNOWN,
+            AclPolicy.LOGINS_ONLY,
+            new DesiredQuota.None(),
+            false,
+            false,
+            none,
+            "");
+    var walk = new TreeWalk(session, new WalkTarget(tree, users, () -> none));
+    walk.updateAcls(session.readAcl(tree.ancestors()));
+    walk.visit(List.of(path));
+    return walk.complete;
   }
 
   private void visit(List<String> paths) throws RequestFailedException {
@@ -141,6 +166,8 @@ final class TreeWalk {
         countIfOpen(path, desired);
         found = found.plus(findUngranted(path, node.acl()));
         remaining = remaining.plus(findUngranted(path, desired));
+        desired.forEach(entry ->
+            remainingAccess = remainingAccess.plus(entry, tree.aclPolicy(), userIdentities));
       }
       if (!AclPolicy.isEquivalent(desired, node.acl())) {
         changes.put(path, new TreeSession.AclChange(node, desired));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The result of a {@link TreeWalk}: the state of a subtree's ACLs after the walk updated them. It
@@ -52,8 +53,9 @@ public record TreeWalkResult(
     aclUsers = Collections.unmodifiableSortedMap(new TreeMap<>(aclUsers));
   }
 
-  /** The entries that the spec does not grant, before and after the walk. */
-  public record Ungranted(UngrantedEntries found, UngrantedEntries remaining) {}
+  /** The entries that the spec does not grant, before and after the walk, and their users. */
+  public record Ungranted(
+      UngrantedEntries found, UngrantedEntries remaining, RemainingAccess users) {}
 
   /**
    * A number of znodes that are open to every client.
@@ -86,9 +88,7 @@ public record TreeWalkResult(
   boolean isCurrentFor(DesiredSubtree desired, UserIdentities userIdentities) {
     return complete
         && tree.equals(desired)
-        && desired
-            .aclPolicy()
-            .grantedUsers()
+        && Stream.concat(desired.aclPolicy().grantedUsers(), ungranted.users().departed().stream())
             .allMatch(name -> userIdentities.find(name).isEmpty() || aclUsers.containsKey(name))
         && aclUsers.entrySet().stream()
             .allMatch(
@@ -163,6 +163,7 @@ public record TreeWalkResult(
         tree.aclPolicy().previousOwners().stream()
             .filter(name ->
                 SubtreeOwnership.isUser(name) && !tree.aclPolicy().access().containsKey(name))
+            .filter(name -> !UserIdentity.revoked(name).equals(aclUsers.get(name)))
             .toList();
     if (remaining.isEmpty() && previousOwners.isEmpty()) {
       return condition;

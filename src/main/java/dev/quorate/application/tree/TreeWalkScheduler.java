@@ -67,6 +67,11 @@ public final class TreeWalkScheduler implements AutoCloseable {
       Optional<String> failure,
       Instant nextWalkTime) {
 
+    /** Returns the deleted or replaced users that the last walk has left in the ACLs. */
+    public RemainingAccess remainingAccess() {
+      return lastResult.map(result -> result.ungranted().users()).orElse(RemainingAccess.NONE);
+    }
+
     /**
      * Returns the users in the ACLs, each with the logins that all of its ACLs are known to
      * contain.

@@ -1,6 +1,7 @@
 package dev.quorate.application.tree;
 
 import dev.quorate.zookeeper.AclEntry;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,33 @@ public record UserIdentities(
     return new UserIdentities(byName, byName.keySet(), Map.of(), false, _ -> false);
   }
 
-  Optional<UserIdentity> find(String name) {
+  /**
+   * Returns a copy in which the given users count as revoked, unless they have credentials.
+   *
+   * @param formerSaslOwners the user of each SASL name that is no longer in the members' Secret
+   */
+  public UserIdentities withRevoked(
+      Collection<String> names, Map<String, String> formerSaslOwners) {
+    var users = new TreeMap<>(byName);
+    names.forEach(name -> users.putIfAbsent(name, UserIdentity.revoked(name)));
+    var owners = new TreeMap<>(formerSaslOwners);
+    owners.putAll(saslOwners);
+    return new UserIdentities(users, existing, owners, hasDefaultSaslNames, isRevoked);
+  }
+
+  /** Returns a copy with which an update of ACLs changes only the entries of one user. */
+  public UserIdentities only(String name) {
+    var user = new TreeMap<>(byName);
+    user.keySet().retainAll(Set.of(name));
+    return new UserIdentities(
+        user,
+        existing,
+        saslOwners,
+        hasDefaultSaslNames,
+        isRevoked.and(login -> UserIdentity.isLoginOf(name, login)));
+  }
+
+  public Optional<UserIdentity> find(String name) {
     return Optional.ofNullable(byName.get(name));
   }
 

@@ -37,6 +37,8 @@ public record UserIdentity(
   public static final String SUBJECT_SUFFIX_PATTERN = "_[0-9a-f]{8}";
 
   private static final Pattern SUBJECT_SUFFIX = Pattern.compile(SUBJECT_SUFFIX_PATTERN + "$");
+  private static final Pattern NAME =
+      Pattern.compile("[a-z0-9][-.a-z0-9]{0,62}[.~][a-z0-9][-a-z0-9]{0,62}");
   private static final String REVOKED_DIGEST = ":revoked";
   private static final int MAX_PREVIOUS_LOGINS = 10;
   private static final int MAX_COMMON_NAME_LENGTH = 64;
@@ -64,6 +66,16 @@ public record UserIdentity(
   public static UserIdentity revoked(String name) {
     var login = DIGEST_SCHEME + ":" + name + REVOKED_DIGEST;
     return new UserIdentity(name, login, new TreeSet<>(List.of(login)), true);
+  }
+
+  /** Returns whether this is the entry of a {@link #revoked} user, which no client can use. */
+  static boolean isPlaceholder(AclEntry entry) {
+    return entry.scheme().equals(DIGEST_SCHEME) && entry.id().endsWith(REVOKED_DIGEST);
+  }
+
+  /** Returns whether a ZookeeperUser in any namespace could have this name or abbreviation. */
+  public static boolean isName(String name) {
+    return NAME.matcher(name).matches();
   }
 
   public boolean isRevoked() {

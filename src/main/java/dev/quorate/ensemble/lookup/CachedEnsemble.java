@@ -10,6 +10,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,6 +50,11 @@ public record CachedEnsemble(
     return syncedMembers.isEmpty()
         ? List.of(acceptsTlsClients() ? ResourceNames.toTlsEndpoint(endpoint) : endpoint)
         : syncedMembers;
+  }
+
+  /** Returns the ID of the ZookeeperCluster. */
+  public ResourceID id() {
+    return new ResourceID(ensemble.names().cluster(), ensemble.names().namespace());
   }
 
   /** Returns whether every voter that the operator manages is synced. */

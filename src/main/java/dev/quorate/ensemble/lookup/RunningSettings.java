@@ -13,9 +13,13 @@ import java.util.stream.Collectors;
  * @param enforcesQuotas whether every pod is known to enforce hard quotas
  * @param requiresLogin whether any pod rejects clients without SASL or a certificate
  * @param kerberosPrincipals the principals that pods are known to have
+ * @param hasPreviousSuperuserPassword whether a member rejects the password in the Secret
  */
 public record RunningSettings(
-    boolean enforcesQuotas, boolean requiresLogin, Set<String> kerberosPrincipals) {
+    boolean enforcesQuotas,
+    boolean requiresLogin,
+    Set<String> kerberosPrincipals,
+    boolean hasPreviousSuperuserPassword) {
 
   public RunningSettings {
     kerberosPrincipals = Set.copyOf(kerberosPrincipals);
@@ -29,6 +33,7 @@ public record RunningSettings(
         state.pods().anyMatch(pod -> pod.settings().auth().sasl() == AuthStage.Sasl.REQUIRED),
         configs.stream()
             .flatMap(config -> config.flatMap(ServerConfig::kerberosPrincipal).stream())
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        !state.superuser().outdatedMembers().isEmpty());
   }
 }

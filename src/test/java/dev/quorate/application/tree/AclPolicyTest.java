@@ -78,7 +78,8 @@ class AclPolicyTest {
             Collections.emptySortedSet(),
             Collections.emptySortedSet(),
             protectsAll,
-            new AclPolicy.OtherUsers(protectsAll, Set.of(), Set.of("gone.bi", "sasl:gone")))
+            new AclPolicy.OtherUsers(
+                protectsAll, Set.of(), Set.of("gone.bi", "sasl:gone"), Set.of()))
         .withOwnership(subtreeOwnership, now);
   }
 

@@ -47,7 +47,8 @@ class TreeWalkResultTest {
         descendants,
         TreeWalkResult.OpenZnodes.NONE,
         TreeWalkResult.OpenZnodes.NONE,
-        new TreeWalkResult.Ungranted(UngrantedEntries.NONE, UngrantedEntries.NONE),
+        new TreeWalkResult.Ungranted(
+            UngrantedEntries.NONE, UngrantedEntries.NONE, RemainingAccess.NONE),
         false,
         true,
         END,

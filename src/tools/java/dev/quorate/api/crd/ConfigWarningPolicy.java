@@ -223,7 +223,9 @@ final class ConfigWarningPolicy {
         "'spec.config: unknown keys are not written to zoo.cfg: ' + variables.unknown.join(', ') + (variables.meant.size() == 0 ? '; check the spelling' : '; did you mean ' + variables.meant.join(', ') + '?')");
   }
 
-  /** The operator revokes a user only in the ensemble that its spec names. */
+  /**
+   * Only a user that already has {@code whenDeleted: Revoke} is revoked in its previous ensemble.
+   */
   private void warnAboutChangedClusterRef() {
     String target =
         "[%1$s.spec.clusterRef.name, 'namespace' in %1$s.spec.clusterRef ? %1$s.spec.clusterRef['namespace'] : oldObject.metadata['namespace']]";
@@ -231,11 +233,11 @@ final class ConfigWarningPolicy {
         .addObject()
         .put(
             "expression",
-            "oldObject == null || !has(oldObject.spec.clusterRef) || %s == %s"
+            "oldObject == null || !has(oldObject.spec.clusterRef) || %s == %s || [object, oldObject].all(o, has(o.spec.whenDeleted) && o.spec.whenDeleted == 'Revoke')"
                 .formatted(target.formatted("object"), target.formatted("oldObject")))
         .put(
             "message",
-            "spec.clusterRef: the user keeps its access to the previous ensemble, and revocations no longer reach it. To end that access, change the field back and revoke the user first");
+            "spec.clusterRef: the user keeps its access to the previous ensemble, and revocations no longer reach it. To end that access, change the field back, and first set spec.whenDeleted to Revoke");
   }
 
   private void warnUnless(OpenObjectRules.Rule rule) {

@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.deletion;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperZnode;
@@ -8,8 +8,10 @@ import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,12 +20,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Distinguishes the deliberate deletion of a ZookeeperZnode from one caused by deleting its CRD,
- * its ZookeeperCluster or its namespace. Only a deliberate deletion may erase data. The resource
- * looks the same in all cases, so this class queries the API server. It needs no permission to read
- * CRDs or namespaces, which a namespaced installation does not have.
+ * Distinguishes the deliberate deletion of a user or znode from one caused by deleting its CRD, its
+ * ZookeeperCluster or its namespace. Only a deliberate deletion may erase data or revoke
+ * credentials. The resource looks the same in all cases, so this class queries the API server. It
+ * needs no permission to read CRDs or namespaces, which a namespaced installation does not have.
  */
-record CascadingDeletionDetector(KubernetesClient client) {
+public record CascadingDeletionDetector(KubernetesClient client) {
   /** API servers update their discovery information asynchronously. */
   private static final Duration DISCOVERY_DELAY = Duration.ofSeconds(2);
 
@@ -39,8 +41,8 @@ record CascadingDeletionDetector(KubernetesClient client) {
           ApiRejection.INVALID);
 
   /** Whether the deletion is so recent that its cause may not be visible yet. */
-  static boolean isTooRecent(ZookeeperZnode znode, Instant now) {
-    var deleted = Instant.parse(znode.getMetadata().getDeletionTimestamp());
+  public static boolean isTooRecent(HasMetadata resource, Instant now) {
+    var deleted = Instant.parse(resource.getMetadata().getDeletionTimestamp());
     return Duration.between(deleted, now).abs().compareTo(DISCOVERY_DELAY) < 0;
   }
 
@@ -49,12 +51,12 @@ record CascadingDeletionDetector(KubernetesClient client) {
    *
    * @throws KubernetesClientException if the cause cannot be determined
    */
-  Optional<String> findCascadeCause(ZookeeperZnode znode) {
-    if (isCrdDeleted(znode)) {
-      return Optional.of("the ZookeeperZnode CRD is being deleted");
-    }
-    if (isClusterDeleted(znode)) {
-      return Optional.of("the ZookeeperCluster was deleted too");
+  public Optional<String> findCascadeCause(ZookeeperZnode znode) {
+    var cause =
+        findDeletedCrdOrCluster(
+            znode, EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()));
+    if (cause.isPresent()) {
+      return cause;
     }
     return !OwnedObjectMetadata.annotation(znode, Labels.ALLOW_DELETION).equals("true")
             && isNamespaceDeleted(znode)
@@ -62,20 +64,29 @@ record CascadingDeletionDetector(KubernetesClient client) {
         : Optional.empty();
   }
 
+  /** Like {@link #findCascadeCause}, but the deletion of a namespace counts as deliberate. */
+  Optional<String> findDeletedCrdOrCluster(HasMetadata resource, ResourceID cluster) {
+    if (isCrdDeleted(resource)) {
+      return Optional.of("the %s CRD is being deleted".formatted(resource.getKind()));
+    }
+    return isClusterDeleted(resource, cluster)
+        ? Optional.of("the ZookeeperCluster was deleted too")
+        : Optional.empty();
+  }
+
   /** Discovery omits the verb create for a CRD that is terminating. */
-  private boolean isCrdDeleted(ZookeeperZnode znode) {
-    return Stream.ofNullable(client.getApiResources(znode.getApiVersion()))
+  private boolean isCrdDeleted(HasMetadata resource) {
+    return Stream.ofNullable(client.getApiResources(resource.getApiVersion()))
         .flatMap(list -> list.getResources().stream())
-        .filter(resource -> resource.getName().equals(znode.getPlural()))
-        .noneMatch(resource -> resource.getVerbs().contains("create"));
+        .filter(served -> served.getName().equals(resource.getPlural()))
+        .noneMatch(served -> served.getVerbs().contains("create"));
   }
 
   /**
    * The PVCs of a deleted cluster are retained by default, and users expect them to contain all
    * data, also if they recreate the cluster before this check.
    */
-  private boolean isClusterDeleted(ZookeeperZnode znode) {
-    var id = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
+  private boolean isClusterDeleted(HasMetadata resource, ResourceID id) {
     var cluster =
         client
             .resources(ZookeeperCluster.class)
@@ -84,8 +95,9 @@ record CascadingDeletionDetector(KubernetesClient client) {
             .get();
     return cluster == null
         || cluster.isMarkedForDeletion()
-        || !Instant.parse(cluster.getMetadata().getCreationTimestamp())
-            .isBefore(Instant.parse(znode.getMetadata().getDeletionTimestamp()));
+        || (resource.isMarkedForDeletion()
+            && !Instant.parse(cluster.getMetadata().getCreationTimestamp())
+                .isBefore(Instant.parse(resource.getMetadata().getDeletionTimestamp())));
   }
 
   /** A terminating namespace rejects new objects with a dedicated cause, in a dry run too. */

@@ -1,0 +1,254 @@
+package dev.quorate.application.deletion;
+
+import dev.quorate.api.ClusterReferenceSpec;
+import dev.quorate.api.UserDeletionPolicy;
+import dev.quorate.api.ZookeeperUser;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.runtime.resource.ResourceRequeueDelays;
+import dev.quorate.runtime.write.ApiRejection;
+import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Implements {@code spec.whenDeleted: Revoke}. A user that is merely absent proves nothing: its
+ * namespace may be invisible, or its restore unfinished. A finalizer therefore keeps the deleted
+ * resource as proof, until its revocation is recorded or its ensemble is gone.
+ *
+ * @param subtreePaths receives a user and a cluster, and returns the subtrees that have the user in
+ *     their ACLs
+ */
+public record UserFinalizer(
+    EnsembleLookup ensembles,
+    Revoker revoker,
+    BiFunction<ResourceID, ResourceID, List<String>> subtreePaths,
+    InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(UserFinalizer.class);
+
+  /** How long the cached state of a deleted user counts as proof if it cannot be read again. */
+  private static final Duration CACHE_TRUST = Duration.ofMinutes(1);
+
+  /** Ends all credentials of a user that has left an ensemble. */
+  public interface Revoker {
+    /** Returns why the revocation cannot be recorded; empty if it is. */
+    Optional<String> revoke(ZookeeperUser user, CachedEnsemble ensemble, List<String> paths);
+  }
+
+  /** How the reconciliation of the user continues. */
+  public sealed interface Result {
+    /**
+     * It continues.
+     *
+     * @param problem why a later deletion would not revoke the credentials
+     */
+    record Proceed(Optional<ConditionValue> problem) implements Result {}
+
+    /** It ends, and starts again later with the current state of the resource. */
+    record Retry(Duration delay) implements Result {}
+
+    /** It ends, because a revocation is due and has to wait. */
+    record Wait(ConditionValue condition) implements Result {}
+  }
+
+  private static Result proceed() {
+    return new Result.Proceed(Optional.empty());
+  }
+
+  private static Result retrySoon() {
+    return new Result.Retry(ResourceRequeueDelays.SOON);
+  }
+
+  /** Adds or removes the finalizer, and revokes a user that is deleted or has a new ensemble. */
+  public Result reconcile(ZookeeperUser user) {
+    var issued = IssuedFor.of(user).filter(_ -> revokes(user));
+    boolean isDue = user.isMarkedForDeletion() || issued.filter(i -> hasMoved(user, i)).isPresent();
+    try {
+      if (isDue && issued.isPresent()) {
+        return revokeAndRelease(user, issued.get());
+      }
+      write(user, isDue || !revokes(user) ? Optional.empty() : updated(user, issued));
+      return proceed();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT || ApiRejection.isDeleted(user, e)) {
+        return retrySoon();
+      }
+      var cause = "the Kubernetes API rejected a request: " + ApiRejection.message(e);
+      return isDue ? waitFor(user, cause) : notInEffect(cause);
+    }
+  }
+
+  /** Returns whether the user has credentials in the ensemble that are yet to be revoked there. */
+  public static boolean covers(ZookeeperUser user, ResourceID cluster) {
+    return revokes(user) && IssuedFor.of(user).filter(i -> i.cluster().equals(cluster)).isPresent();
+  }
+
+  private static boolean revokes(ZookeeperUser user) {
+    return user.getSpec() != null && user.getSpec().whenDeleted() == UserDeletionPolicy.REVOKE;
+  }
+
+  /** A misspelled reference must not lock the application out, so the new ensemble must work. */
+  private boolean hasMoved(ZookeeperUser user, IssuedFor issued) {
+    var reference = user.getSpec().clusterRef();
+    if (user.isMarkedForDeletion() || EnsembleLookup.refersTo(issued.cluster(), user, reference)) {
+      return false;
+    }
+    var next = ensembles.find(user, reference);
+    return next instanceof EnsembleLookup.Result.Found
+        || next instanceof EnsembleLookup.Result.OtherInstallation;
+  }
+
+  private Optional<IssuedFor> updated(ZookeeperUser user, Optional<IssuedFor> issued) {
+    var reference = user.getSpec().clusterRef();
+    return issued
+        .or(() ->
+            ensembles
+                .findCached(user, reference)
+                .map(_ -> new IssuedFor(EnsembleLookup.clusterId(user, reference), List.of())))
+        .map(known -> withCurrentPaths(user, known));
+  }
+
+  private IssuedFor withCurrentPaths(ZookeeperUser user, IssuedFor issued) {
+    return issued.plus(subtreePaths.apply(ResourceID.fromResource(user), issued.cluster()));
+  }
+
+  private Result revokeAndRelease(ZookeeperUser user, IssuedFor issued) {
+    if (user.isMarkedForDeletion()
+        && CascadingDeletionDetector.isTooRecent(user, clock.instant())) {
+      return retrySoon();
+    }
+    var cascade =
+        new CascadingDeletionDetector(ensembles.client())
+            .findDeletedCrdOrCluster(user, issued.cluster());
+    if (cascade.isPresent()) {
+      LOG.info("the credentials are not revoked, because {}", cascade.get());
+      return release(user);
+    }
+    // This check comes second, because a CRD can be recreated only when its resources are gone.
+    return isCurrent(user) ? revoke(user, withCurrentPaths(user, issued)) : retrySoon();
+  }
+
+  private Result revoke(ZookeeperUser user, IssuedFor issued) {
+    var cluster = issued.cluster();
+    var reference =
+        new ClusterReferenceSpec(cluster.getName(), cluster.getNamespace().orElseThrow());
+    var cached = ensembles.findCached(user, reference);
+    if (cached.isPresent()) {
+      return revoker
+          .revoke(user, cached.get(), issued.paths())
+          .map(cause -> waitFor(user, cause))
+          .orElseGet(() -> release(user));
+    }
+    return switch (ensembles.find(user, reference)) {
+      case EnsembleLookup.Result.Unavailable cause -> waitFor(user, cause.condition().message());
+      case EnsembleLookup.Result.Found _ -> retrySoon();
+      case EnsembleLookup.Result.OtherInstallation _ ->
+          user.isMarkedForDeletion()
+              ? new Result.Retry(ResourceRequeueDelays.WHILE_WAITING)
+              : waitFor(user, "a different operator installation manages the previous ensemble");
+    };
+  }
+
+  /**
+   * The cache may show a resource that has changed or is gone. A namespaced installation cannot
+   * check that after the deletion of the namespace, which takes its permissions away.
+   */
+  private boolean isCurrent(ZookeeperUser user) {
+    var metadata = user.getMetadata();
+    try {
+      return ensembles
+          .client()
+          .resources(ZookeeperUser.class)
+          .inNamespace(metadata.getNamespace())
+          .withField("metadata.name", metadata.getName())
+          .list()
+          .getItems()
+          .stream()
+          .anyMatch(live ->
+              live.getMetadata().getResourceVersion().equals(metadata.getResourceVersion()));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN && wasJustDeleted(user)) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  private boolean wasJustDeleted(ZookeeperUser user) {
+    return user.isMarkedForDeletion()
+        && Instant.parse(user.getMetadata().getDeletionTimestamp())
+            .plus(CACHE_TRUST)
+            .isAfter(clock.instant());
+  }
+
+  private Result release(ZookeeperUser user) {
+    write(user, Optional.empty());
+    return retrySoon();
+  }
+
+  /** Writes the finalizer and the annotation together, or removes both. */
+  private void write(ZookeeperUser user, Optional<IssuedFor> issued) {
+    var text = issued.map(known -> known.toAnnotation(user));
+    if (user.hasFinalizer(Labels.REVOKE) == issued.isPresent()
+        && OwnedObjectMetadata.annotation(user, Labels.ISSUED_FOR).equals(text.orElse(""))) {
+      return;
+    }
+    var finalizers = new ArrayList<>(user.getFinalizers());
+    finalizers.remove(Labels.REVOKE);
+    issued.ifPresent(_ -> finalizers.add(Labels.REVOKE));
+    new ObjectWriter(ensembles.client())
+        .mergePatch(
+            user,
+            MergePatch.ifUnchanged(user)
+                .with("metadata.finalizers", finalizers)
+                .withAnnotation(Labels.ISSUED_FOR, text.orElse(null)));
+  }
+
+  private static Result notInEffect(String cause) {
+    return new Result.Proceed(
+        Optional.of(
+            ConditionValue.ofFalse(
+                Reason.API_REFUSED,
+                ("spec.whenDeleted is not in effect, because the operator cannot update the"
+                        + " finalizer: %s; apply the RBAC rules of this operator version, or change"
+                        + " the admission policy")
+                    .formatted(cause))));
+  }
+
+  private static Result waitFor(ZookeeperUser user, String cause) {
+    if (!user.isMarkedForDeletion()) {
+      return new Result.Wait(
+          ConditionValue.ofFalse(
+              Reason.WAITING_FOR_CLUSTER,
+              ("the revocation in the previous ensemble has not finished: %s; to skip it, set"
+                      + " spec.whenDeleted to Keep")
+                  .formatted(cause)));
+    }
+    var command =
+        ShellLine.format(
+            "kubectl patch zkuser/%s -n %s --type=merge -p {\"metadata\":{\"finalizers\":null}}",
+            user.getMetadata().getName(), user.getMetadata().getNamespace());
+    return new Result.Wait(
+        ConditionValue.ofFalse(
+            Reason.DELETION_WAITS,
+            ("the credentials may still work: %s; to finish the deletion without waiting for their"
+                    + " revocation, remove the finalizer: %s")
+                .formatted(cause, command)));
+  }
+}

@@ -1,0 +1,110 @@
+package dev.quorate.application.tree;
+
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
+import dev.quorate.zookeeper.AclEntry;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The first few deleted or replaced ZookeeperUsers whose credentials are still in the ACLs of a
+ * subtree.
+ *
+ * @param departed the names of the users that no longer exist, or that the spec no longer names
+ * @param recreated the names of the users with a login that their Secret does not list, such as the
+ *     password of an earlier user with the same name
+ */
+public record RemainingAccess(List<String> departed, List<String> recreated) {
+  public static final RemainingAccess NONE = new RemainingAccess(List.of(), List.of());
+
+  private static final int MAX_USERS = 10;
+
+  public RemainingAccess {
+    departed = departed.stream().distinct().sorted().limit(MAX_USERS).toList();
+    recreated = recreated.stream().distinct().sorted().limit(MAX_USERS).toList();
+  }
+
+  /** Returns a copy that includes the user of this entry, if it is such a user. */
+  RemainingAccess plus(AclEntry entry, AclPolicy policy, UserIdentities users) {
+    var name = policy.findUserName(entry, users).orElse("");
+    if (UserIdentity.isPlaceholder(entry)) {
+      return this;
+    }
+    if (hasDeparted(name, policy, users)) {
+      return departed.contains(name) ? this : new RemainingAccess(with(departed, name), recreated);
+    }
+    boolean isUnlisted =
+        users.find(name).filter(user -> !user.logins().contains(entry.identity())).isPresent();
+    return isUnlisted ? new RemainingAccess(departed, with(recreated, name)) : this;
+  }
+
+  private static List<String> with(List<String> names, String name) {
+    return Stream.concat(names.stream(), Stream.of(name)).toList();
+  }
+
+  private static boolean hasDeparted(String name, AclPolicy policy, UserIdentities users) {
+    if (!UserIdentity.isName(name)) {
+      return false;
+    }
+    boolean hadGrant = policy.admits(name) || policy.otherUsers().former().contains(name);
+    // Without an owner, the operator does not decide who belongs in the ACLs.
+    boolean isStranger =
+        SubtreeOwnership.isUser(policy.owner()) && !users.existing().contains(name);
+    return users.find(name).isEmpty()
+        ? hadGrant || isStranger
+        : hadGrant && policy.hasReplaced(name);
+  }
+
+  /**
+   * Adds these users to a Protected condition, with the commands that end their access.
+   *
+   * @param dismissed the current value of the annotation {@code revoke-users}
+   */
+  public ConditionValue addTo(ConditionValue protection, ResourceID znode, Set<String> dismissed) {
+    var parts = new ArrayList<String>();
+    recreated.forEach(name -> parts.add(describeRecreated(UserIdentity.toResourceId(name))));
+    if (!departed.isEmpty()) {
+      var all = new TreeSet<>(dismissed);
+      all.addAll(departed);
+      parts.add(
+          "deleted or replaced users still have access: %s; to end it, run: %s"
+              .formatted(String.join(", ", departed), dismissCommand(znode, all)));
+    }
+    if (parts.isEmpty()) {
+      return protection;
+    }
+    var gap = ConditionValue.ofFalse(Reason.UNGRANTED_ACCESS, String.join("; ", parts));
+    var both = TreeWalkResult.withGap(protection, gap);
+    // Open znodes are often intended, and must not hide this reason.
+    return both.reason() == Reason.OPEN_NODES ? gap.withMessage(both.message()) : both;
+  }
+
+  private static String dismissCommand(ResourceID znode, Collection<String> names) {
+    return ShellLine.format(
+        "kubectl annotate --overwrite zkznode %s -n %s %s=%s",
+        znode.getName(),
+        znode.getNamespace().orElseThrow(),
+        Labels.REVOKE_USERS,
+        String.join(",", names));
+  }
+
+  /** Only a user that was never revoked keeps unlisted logins, so any value is a new one. */
+  private static String describeRecreated(ResourceID user) {
+    var namespace = user.getNamespace().orElseThrow();
+    return ("earlier credentials of ZookeeperUser %s/%s work for up to a day; to revoke them together"
+            + " with its current ones, run: %s")
+        .formatted(
+            namespace,
+            user.getName(),
+            ShellLine.format(
+                "kubectl annotate --overwrite zkuser %s -n %s %s=earlier-credentials",
+                user.getName(), namespace, Labels.REVOKE_AT));
+  }
+}
