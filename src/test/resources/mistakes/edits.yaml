@@ -288,6 +288,59 @@
   deletions:
     - {object: ConfigMap orders-zookeeper, knownFault: stopped}
 
+- name: owner
+  kind: ZookeeperUser
+  needs: [owned_znode]
+  ensemble: {tls: {clients: Accepted}}
+  spec: {clusterRef: {name: zk}, type: Password}
+  ready: [Ready=True, the connection details]
+  edits:
+    - set: {whenDeleted: Revoke}
+    - set: {clusterRef: {namespace: $NAMESPACE}}
+    - set: {clusterRef: {name: other}}
+      outcome: {reports: ClusterMissing}
+    - set: {clusterRef: {name: other}, whenDeleted: Revoke}
+      outcome: {reports: ClusterMissing}
+    - set: {type: Certificate}
+      stays: {paths: "Secret/orders-zookeeper/data/(tls|client.pem|.*store|ca.p12).*|Acl/.*/x509:.*", says: stay valid for one day}
+
+- name: sasl-owner
+  kind: ZookeeperUser
+  needs: [objects, owned_znode]
+  ensemble: {sasl: {clients: Accepted}}
+  spec: {clusterRef: {name: zk}, type: Sasl}
+  ready: [Ready=True, the connection details]
+  edits:
+    - set: {passwordSecretName: password}
+    - set: {login: orders}
+      stays: {paths: "Secret/zk-sasl-users/data/.*|Acl/.*/sasl:orders", says: stays valid for one day}
+
+- name: default-path
+  kind: ZookeeperZnode
+  needs: [ensemble, users]
+  ensemble: {config: {enforceQuota: "true"}}
+  spec: {clusterRef: {name: zk}}
+  edits:
+    - set: {clusterRef: {name: other, namespace: default}}
+      outcome: rejected
+    - set: {path: /orders}
+      outcome: rejected
+    - set: {quota: {nodes: 100, bytes: 1Mi, enforcement: Hard}}
+    - set: {retention: Delete}
+    - set: {adopt: true}
+    - set: {access: [{user: reader}]}
+    - set: {owner: owner}
+      stays: {paths: "Acl/.*/digest:owner.*|Secret/owner-zookeeper/data/.*", says: A previous owner keeps its permissions}
+
+- name: with-children
+  kind: ZookeeperZnode
+  needs: [ensemble, users]
+  spec: {clusterRef: {name: zk}, path: /earlier, adopt: true, owner: owner}
+  edits:
+    - set: {protect: Everything, access: [{user: reader, permissions: [Read, Write]}]}
+      outcome: {reports: [Ready=True, "Protected=False OpenNodes: the ACL of /"]}
+      stays: {paths: "Client/(anonymous|reader).*|Acl/.*/(world:anyone|digest:owner.*)", says: does not open them again}
+
 - name: hard-quota
   kind: ZookeeperZnode
   spec: {clusterRef: {name: zk}, path: /orders, quota: {nodes: 10, enforcement: Hard}}

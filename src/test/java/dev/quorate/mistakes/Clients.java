@@ -78,7 +78,7 @@ record Clients(KubernetesClient kubernetes) {
     }
   }
 
-  private static ZooKeeper connect(String address) throws IOException {
+  static ZooKeeper connect(String address) throws IOException {
     return new ZooKeeper(address + ":2181", SESSION_MILLIS, _ -> {});
   }
 

@@ -16,8 +16,7 @@ class EditTableTest {
   private static final List<EditSetup> SETUPS = Table.editSetups();
 
   /** The table has only deletions and dependencies for these kinds, or no rows. */
-  private static final Set<String> KINDS_WITHOUT_EDITS =
-      Set.of("ZookeeperUser", "ZookeeperZnode", "ZookeeperBackupSchedule");
+  private static final Set<String> KINDS_WITHOUT_EDITS = Set.of("ZookeeperBackupSchedule");
 
   static Stream<Schema> editableKinds() {
     return Schema.all().stream()

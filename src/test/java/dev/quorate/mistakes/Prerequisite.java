@@ -39,6 +39,8 @@ enum Prerequisite {
   SASL_ENSEMBLE,
   /** The ZookeeperUsers {@code owner} and {@code reader}. */
   USERS,
+  /** The ZookeeperZnode {@code data}, whose owner {@code orders} does not exist yet. */
+  OWNED_ZNODE,
   /**
    * The encrypted backup {@code nightly} of another ensemble, in the path {@code shop} of the PVC.
    */
@@ -74,6 +76,9 @@ enum Prerequisite {
       case SASL_ENSEMBLE ->
           startEnsemble(sandbox, Table.ensemble().set("sasl", parse("{clients: Accepted}")));
       case USERS -> createUsers(sandbox);
+      case OWNED_ZNODE ->
+          new Subject(sandbox, "ZookeeperZnode", "data")
+              .apply(spec("path: /orders, owner: orders"));
       case BACKUP_ON_PVC -> copyBackup(platform, sandbox.volume(BACKUPS));
       case BACKUP_IN_BUCKET ->
           platform.once(

@@ -46,7 +46,9 @@ record Snapshot(SortedMap<String, String> values) {
     return snapshot.withoutRandomParts(sandbox);
   }
 
-  /** Reads all objects with their owners and data, and asks the members for their settings. */
+  /**
+   * Reads all objects with their owners and data, and asks the members for their settings and ACLs.
+   */
   static Snapshot ofEverything(Sandbox sandbox) {
     var snapshot = new Snapshot(new TreeMap<>());
     sandbox
@@ -61,6 +63,7 @@ record Snapshot(SortedMap<String, String> values) {
         .clients()
         .servers()
         .forEach((pod, address) -> snapshot.add("Server/" + pod, ObjectData.ofServer(address)));
+    snapshot.values.putAll(ApplicationData.of(sandbox));
     return snapshot.withoutRandomParts(sandbox);
   }
 
