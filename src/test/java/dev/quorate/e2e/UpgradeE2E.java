@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Upgrades from an earlier operator to the current one under client load. The upgrade must restart
- * no member, and the next change must restart each member once. {@code dev/install/released-images}
- * builds the earlier operators.
+ * no member, and the next change must restart each member once. Users keep their credentials.
+ * {@code dev/install/released-images} builds the earlier operators.
  */
 @Tag("node")
 class UpgradeE2E {
@@ -67,6 +67,7 @@ class UpgradeE2E {
               .replace("zookeeper.quorate.dev/v1beta1", "zookeeper.quorate.dev/v1alpha1")
               .replace("spec:\n  replicas", "spec:\n  " + spec + "\n  replicas"));
       zk.awaitReady();
+      var user = ExistingUser.create(env, NAMESPACE, manifest);
       try (var load = ClientLoad.start(zk::addresses)) {
         var before = zk.podFingerprints();
         env.operator().upgrade(CURRENT_MANIFEST);
@@ -81,6 +82,7 @@ class UpgradeE2E {
             "rolling restart with a slowly terminating pod", load.formatTimings(start));
         load.assertGuaranteesKept(reporter);
         StandardTools.assertWork(env.cluster(), NAMESPACE);
+        user.ifPresent(ExistingUser::assertUnchanged);
       }
     }
   }
