@@ -1352,7 +1352,7 @@ spec:
         summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} has\
           \ had no successful backup for two scheduled runs, or is invalid"
       expr: |-
-        max by (namespace, schedule, cluster) (label_replace(
+        max by (namespace, ensemble, schedule, cluster) (label_replace(
           last_over_time(quorate_backup_overdue[2m]),
           "namespace", "$1", "exported_namespace", "(.+)")) == 1
       for: "15m"
@@ -1366,7 +1366,7 @@ spec:
         summary: "Restore check {{ $labels.namespace }}/{{ $labels.restore }} has\
           \ failed, or its newest restorable data is too old"
       expr: |-
-        max by (namespace, restore, cluster) (label_replace(
+        max by (namespace, ensemble, restore, cluster) (label_replace(
           last_over_time(quorate_restore_check_failing[2m]),
           "namespace", "$1", "exported_namespace", "(.+)")) == 1
       for: "15m"
@@ -1381,7 +1381,7 @@ spec:
         summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} is\
           \ not archiving the transaction log"
       expr: |-
-        max by (namespace, schedule, cluster) (label_replace(
+        max by (namespace, ensemble, schedule, cluster) (label_replace(
           last_over_time(quorate_backup_log_stored[2m]),
           "namespace", "$1", "exported_namespace", "(.+)")) == 0
       for: "10m"

@@ -91,7 +91,7 @@
     description: Applications that do not restart between the steps cannot reconnect. Run kubectl zk doctor to see the next step and what to do before it.
 - alert: ZookeeperBackupOverdue
   expr: |-
-    max by (namespace, schedule, cluster) (label_replace(
+    max by (namespace, ensemble, schedule, cluster) (label_replace(
       last_over_time(quorate_backup_overdue[2m]),
       "namespace", "$1", "exported_namespace", "(.+)")) == 1
   for: 15m
@@ -103,7 +103,7 @@
     description: Clients are not affected, but a restore would lose all writes since the last successful backup. Run kubectl get zkschedule,zkbackup -o wide to see the cause.
 - alert: ZookeeperRestoreCheckFailing
   expr: |-
-    max by (namespace, restore, cluster) (label_replace(
+    max by (namespace, ensemble, restore, cluster) (label_replace(
       last_over_time(quorate_restore_check_failing[2m]),
       "namespace", "$1", "exported_namespace", "(.+)")) == 1
   for: 15m
@@ -115,7 +115,7 @@
     description: Clients are not affected, but a failover would fail or lose more writes than planned. Run kubectl describe zkrestore to see the cause.
 - alert: ZookeeperLogNotStored
   expr: |-
-    max by (namespace, schedule, cluster) (label_replace(
+    max by (namespace, ensemble, schedule, cluster) (label_replace(
       last_over_time(quorate_backup_log_stored[2m]),
       "namespace", "$1", "exported_namespace", "(.+)")) == 0
   for: 10m

@@ -155,14 +155,14 @@ tests:
   - name: a restore check fails from the tenth minute on, and another one passes
     interval: 1m
     input_series:
-      - {series: 'quorate_restore_check_failing{namespace="orders",restore="check",pod="quorate-0"}', values: "0x9 1x100"}
+      - {series: 'quorate_restore_check_failing{namespace="orders",ensemble="zk",restore="check",pod="quorate-0"}', values: "0x9 1x100"}
       - {series: 'quorate_restore_check_failing{namespace="carts",restore="check",pod="quorate-0"}', values: "0x100"}
     alert_rule_test:
       - {eval_time: 24m, alertname: ZookeeperRestoreCheckFailing, exp_alerts: []}
       - eval_time: 26m
         alertname: ZookeeperRestoreCheckFailing
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, restore: check}
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, restore: check}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperRestoreCheckFailing.md
               summary: Restore check orders/check has failed, or its newest restorable data is too old
@@ -171,14 +171,14 @@ tests:
   - name: a schedule has missed two backups, and one has missed none
     interval: 1m
     input_series:
-      - {series: 'quorate_backup_overdue{namespace="orders",schedule="nightly",pod="quorate-0"}', values: "0x9 1x100"}
+      - {series: 'quorate_backup_overdue{namespace="orders",ensemble="zk",schedule="nightly",pod="quorate-0"}', values: "0x9 1x100"}
       - {series: 'quorate_backup_overdue{namespace="carts",schedule="nightly",pod="quorate-0"}', values: "0x100"}
     alert_rule_test:
       - {eval_time: 24m, alertname: ZookeeperBackupOverdue, exp_alerts: []}
       - eval_time: 26m
         alertname: ZookeeperBackupOverdue
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, schedule: nightly}
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, schedule: nightly}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperBackupOverdue.md
               summary: Backup schedule orders/nightly has had no successful backup for two scheduled runs, or is invalid
@@ -187,14 +187,14 @@ tests:
   - name: a schedule stores no transactions from the tenth minute on, and another one does so for five minutes
     interval: 1m
     input_series:
-      - {series: 'quorate_backup_log_stored{namespace="orders",schedule="nightly",pod="quorate-0"}', values: "1x9 0x100"}
+      - {series: 'quorate_backup_log_stored{namespace="orders",ensemble="zk",schedule="nightly",pod="quorate-0"}', values: "1x9 0x100"}
       - {series: 'quorate_backup_log_stored{namespace="carts",schedule="nightly",pod="quorate-0"}', values: "1x9 0x4 1x100"}
     alert_rule_test:
       - {eval_time: 19m, alertname: ZookeeperLogNotStored, exp_alerts: []}
       - eval_time: 21m
         alertname: ZookeeperLogNotStored
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, schedule: nightly}
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, schedule: nightly}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperLogNotStored.md
               summary: Backup schedule orders/nightly is not archiving the transaction log

@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperBackupScheduleStatus;
 import dev.quorate.api.ZookeeperBackupSpec;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
@@ -154,6 +155,7 @@ record BackupScheduleReconciler(
         schedule.getMetadata().getNamespace(),
         schedule.getMetadata().getName(),
         new BackupMeters.ScheduleValues(
+            EnsembleLookup.nameOf(schedule.getSpec().clusterRef()),
             ScheduledBackups.lastSuccessTime(schedule, backupsOf(schedule)),
             isOverdue,
             archiveStatus.map(LogArchiveStatus::isArchiving),

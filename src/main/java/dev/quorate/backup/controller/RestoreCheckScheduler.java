@@ -104,7 +104,8 @@ record RestoreCheckScheduler(
     meters.recordCheck(
         restore.getMetadata().getNamespace(),
         OwnedPods.name(restore),
-        new BackupMeters.CheckValues(dataTime, isFailing));
+        new BackupMeters.CheckValues(
+            EnsembleLookup.nameOf(restore.getSpec().clusterRef()), dataTime, isFailing));
     return new State(condition, dataTime);
   }
 

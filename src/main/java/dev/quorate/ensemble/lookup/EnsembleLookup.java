@@ -65,6 +65,11 @@ public record EnsembleLookup(
     return new ResourceID(reference.name().strip(), reference.namespaceFor(resource));
   }
 
+  /** Returns the name in a reference; an empty string if an invalid spec has none. */
+  public static String nameOf(ClusterReferenceSpec reference) {
+    return reference == null || reference.name() == null ? "" : reference.name().strip();
+  }
+
   /** Returns whether the reference of a resource, which may be null, names the given cluster. */
   public static boolean refersTo(
       ResourceID cluster, HasMetadata resource, ClusterReferenceSpec reference) {

@@ -20,6 +20,11 @@ public final class BackupMeters {
 
   private final Map<Labels, CheckValues> checks = new ConcurrentHashMap<>();
 
+  /** The values of a resource that refers to an ensemble. */
+  private interface Values {
+    String ensemble();
+  }
+
   /**
    * The metric values of one schedule.
    *
@@ -30,10 +35,12 @@ public final class BackupMeters {
    * @param archiveEndedAt when archiving stopped; empty while it is running
    */
   public record ScheduleValues(
+      String ensemble,
       Instant newestBackupAt,
       boolean isOverdue,
       Optional<Boolean> isLogArchived,
-      Optional<Instant> archiveEndedAt) {}
+      Optional<Instant> archiveEndedAt)
+      implements Values {}
 
   /** Records the current values of a schedule. */
   public void record(String namespace, String name, ScheduleValues values) {
@@ -50,7 +57,8 @@ public final class BackupMeters {
    *
    * @param dataTime the time of the newest data that it has restored
    */
-  public record CheckValues(Optional<Instant> dataTime, boolean isFailing) {}
+  public record CheckValues(String ensemble, Optional<Instant> dataTime, boolean isFailing)
+      implements Values {}
 
   /** Records the current values of a restore check. */
   public void recordCheck(String namespace, String name, CheckValues values) {
@@ -91,11 +99,12 @@ public final class BackupMeters {
         .filter(gauge -> !gauge.getDataPoints().isEmpty());
   }
 
-  private static <V> MetricSnapshot gauge(
+  private static <V extends Values> MetricSnapshot gauge(
       Metric metric, Map<Labels, V> series, Function<V, Optional<Long>> value) {
     var gauge = GaugeSnapshot.builder().name(metric.family()).help(metric.help());
     series.forEach((labels, values) -> {
-      var point = GaugeDataPointSnapshot.builder().labels(labels);
+      var point =
+          GaugeDataPointSnapshot.builder().labels(labels.add("ensemble", values.ensemble()));
       value.apply(values).ifPresent(number -> gauge.dataPoint(point.value(number).build()));
     });
     return gauge.build();

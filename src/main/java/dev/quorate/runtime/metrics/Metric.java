@@ -254,8 +254,8 @@ public enum Metric {
     MEMBER("namespace", "ensemble", "cluster", "member"),
     OPERATION("namespace", "ensemble", "cluster", "member", "operation"),
     OUTCOME("namespace", "ensemble", "cluster", "member", "outcome"),
-    RESTORE("namespace", "restore"),
-    SCHEDULE("namespace", "schedule");
+    RESTORE("namespace", "ensemble", "restore"),
+    SCHEDULE("namespace", "ensemble", "schedule");
 
     @SuppressWarnings("ImmutableEnumChecker") // created by List.of
     private final List<String> labels;

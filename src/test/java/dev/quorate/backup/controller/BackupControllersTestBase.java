@@ -158,6 +158,7 @@ abstract class BackupControllersTestBase {
     return meters.collect().stream()
         .filter(metric -> metric.getMetadata().getName().equals(name))
         .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
+        .filter(point -> "zk".equals(point.getLabels().get("ensemble")))
         .map(point -> point.getValue())
         .toList();
   }

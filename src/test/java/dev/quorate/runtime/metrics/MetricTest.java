@@ -97,11 +97,11 @@ class MetricTest {
             "ns",
             "nightly",
             new BackupMeters.ScheduleValues(
-                Instant.EPOCH, false, Optional.of(false), Optional.of(Instant.EPOCH)));
+                "zk", Instant.EPOCH, false, Optional.of(false), Optional.of(Instant.EPOCH)));
     clusters
         .backups()
         .recordCheck(
-            "ns", "drill", new BackupMeters.CheckValues(Optional.of(Instant.EPOCH), false));
+            "ns", "drill", new BackupMeters.CheckValues("zk", Optional.of(Instant.EPOCH), false));
     clusters.probe().register(new PerformanceProbeMeters.MemberKey("orders", "zk", "zk-0"));
     clusters.recordActions(
         "orders",
