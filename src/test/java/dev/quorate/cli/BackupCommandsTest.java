@@ -149,7 +149,7 @@ class BackupCommandsTest {
     assertThat(list.exitCode()).isZero();
     assertThat(list.out())
         .containsSubsequence("running", "new", "elsewhere", "old", "SCHEDULE", "nightly")
-        .contains("BackupCompleted", "1841", "1.2Mi", "2026-01-03T01:00:00Z")
+        .contains("BackupCompleted", "1841", "1.2 MiB", "2026-01-03T01:00:00Z")
         .doesNotContain("foreign");
     assertThat(cliRunner.run("backups").out()).contains("foreign", "nightly");
   }
@@ -208,14 +208,35 @@ class BackupCommandsTest {
   @Test
   void restoreRejectsABackupThatTheOperatorWouldNotFind() {
     assertThat(cliRunner.run("restore", "zk", "--backup", "running", "--yes").err())
-        .contains("--backup: \"running\" is not a completed ZookeeperBackup");
+        .contains(
+            "--backup: \"running\" is not a completed ZookeeperBackup",
+            "A recreated ZookeeperCluster is a different ensemble");
     assertThat(cliRunner.run("restore", "zk", "--backup", "elsewhere", "--yes").err())
         .contains(
             "spec.restoreFrom.storage: differs from the storage of ZookeeperBackup elsewhere");
     assertThat(cliRunner.run("restore", "zk", "--backup", "foreign", "--yes").err())
-        .contains("with path: default/other");
+        .contains("a backup of a different ensemble, other", "with path: default/other");
     assertThat(cliRunner.run("restore", "other", "--backup", "foreign", "--yes").err())
         .contains("has no spec.restoreFrom.storage");
+  }
+
+  @Test
+  void backupOfAnotherEnsembleIsRestoredOnlyWithAWarning() {
+    createWithStatus(
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperBackup
+        metadata: {name: staged, namespace: default}
+        spec: {clusterRef: {name: staging}, storage: {claimName: backups, path: default/zk}}
+        status: {taken: "2026-01-01T00:00:00Z", size: "812"}
+        """);
+
+    assertThat(cliRunner.run("restore", "zk", "--backup", "staged").out())
+        .contains(
+            "WARNING: staged is a backup of a different ensemble. zk will serve the data of staging.");
+    assertThat(cliRunner.run("restore", "zk", "--backup", "old").out())
+        .doesNotContain("different ensemble");
+    assertThat(cliRunner.run("backups", "staging").out()).contains("812 B");
   }
 
   @Test

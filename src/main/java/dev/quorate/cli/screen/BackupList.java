@@ -114,7 +114,12 @@ public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSche
         ConditionTone.readyCell(status.map(ZookeeperBackupStatus::conditions).orElse(List.of())),
         ageCell(takenAt(backup), now),
         textCell(status.map(ZookeeperBackupStatus::znodes).map(String::valueOf)),
-        textCell(status.map(ZookeeperBackupStatus::size)));
+        textCell(status.map(ZookeeperBackupStatus::size).map(BackupList::withUnit)));
+  }
+
+  /** The status has a Kubernetes quantity, which is a bare number for a small backup. */
+  private static String withUnit(String quantity) {
+    return quantity.replaceFirst("^([0-9.]+)([KMGT]i)?$", "$1 $2B");
   }
 
   private static List<Cell> row(ZookeeperBackupSchedule schedule, Instant now) {

@@ -157,6 +157,14 @@ public final class RestoreCommand extends ClusterCommand {
     print(
         formatConsequences(
             describeRestorePoint(Optional.ofNullable(backupResource), facts), hasTrial, facts));
+    new BackupEligibility(backup, Optional.ofNullable(backupResource))
+        .findOtherEnsemble(facts.resource())
+        .ifPresent(other ->
+            context
+                .out()
+                .printf(
+                    "  - WARNING: %s is a backup of a different ensemble. %s will serve the data of %s.%n",
+                    backup, name, other));
     reader()
         .describeRequests(facts)
         .forEach(other -> context.out().println("Earlier request: " + other));

@@ -40,7 +40,9 @@ public record BackupEligibility(String name, Optional<ZookeeperBackup> backupRes
               field,
               MessageValues.quote(name) + " is not a completed ZookeeperBackup in this namespace",
               "use a name from kubectl zk backups. To import a backup of this ensemble from the"
-                  + " backup storage, create a ZookeeperBackup with the same name"));
+                  + " backup storage, create a ZookeeperBackup with the same name. A recreated"
+                  + " ZookeeperCluster is a different ensemble: restore the backups of its"
+                  + " predecessor into a new one, with spec.restoreFrom.backup"));
     }
     var restore = cluster.getSpec().restoreFrom();
     var storage = BackupLocations.storageOf(backupResource.orElseThrow());
@@ -52,8 +54,14 @@ public record BackupEligibility(String name, Optional<ZookeeperBackup> backupRes
       return Optional.of(
           new Violation(
               "spec.restoreFrom.storage",
-              "differs from the storage of ZookeeperBackup %s".formatted(name),
-              "copy spec.storage from that backup, with path: " + storage.path()));
+              "differs from the storage of ZookeeperBackup %s%s"
+                  .formatted(
+                      name,
+                      findOtherEnsemble(cluster)
+                          .map(other -> ", which is a backup of a different ensemble, " + other)
+                          .orElse("")),
+              "to restore that data, copy spec.storage from that backup, with path: "
+                  + storage.path()));
     }
     if (hasQuorum && replaysWholeArchive(cluster)) {
       return Optional.of(
@@ -71,6 +79,13 @@ public record BackupEligibility(String name, Optional<ZookeeperBackup> backupRes
                 "%s is in the future or before ZookeeperBackup %s, which was taken at %s"
                     .formatted(until, name, taken.get()),
                 "correct or remove the target time, or choose an older backup"));
+  }
+
+  /** Returns the name of the ensemble that the backup was taken from, unless it is this one. */
+  public Optional<String> findOtherEnsemble(ZookeeperCluster cluster) {
+    return backupResource
+        .map(backup -> backup.getSpec().clusterRef().name().strip())
+        .filter(source -> !source.equals(cluster.getMetadata().getName()));
   }
 
   /** Whether {@code spec.restoreFrom.until} is Latest, as it may still be after a failover. */
