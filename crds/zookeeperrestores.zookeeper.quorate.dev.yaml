@@ -142,23 +142,23 @@ spec:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket. Set either s3 or claimName.
                     properties:
                       bucket:
-                        description: "Name of an existing S3 bucket, without s3:// and without a path."
+                        description: "Name of an existing S3 bucket, without s3:// and without a path. Capitals and underscores require an endpoint with path-style URLs."
                         maxLength: 63
                         minLength: 3
                         type: string
                         x-kubernetes-validations:
-                        - message: "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path"
+                        - message: "s3.bucket: use only letters, digits and . - _; omit s3:// and put any directory in storage.path"
                           optionalOldSelf: true
-                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')"
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[^\\W_][\\w.-]*[^\\W_]\\s*$')"
                       endpoint:
                         description: "URL of an S3-compatible service, without the bucket, for example https://minio.example.com:9000. Default: the AWS endpoint of the region."
                         maxLength: 300
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: "s3.endpoint: must be a URL without bucket or path, for example https://minio.example.com:9000"
+                        - message: "s3.endpoint: must be a URL without the bucket, for example https://minio.example.com:9000"
                           optionalOldSelf: true
-                          rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
                       forcePathStyle:
                         description: "URL style for a custom endpoint. true: path-style URLs. false: virtual-hosted-style URLs, with the bucket in the host name, as Alibaba OSS and Huawei OBS require. Default: true."
                         type: boolean
@@ -167,6 +167,25 @@ spec:
                         maxLength: 2048
                         minLength: 1
                         type: string
+                      proxy:
+                        description: "HTTP proxy for the requests to S3 and, for IRSA, to AWS STS. If unset, the pods connect directly."
+                        properties:
+                          secretName:
+                            description: "Name of a Secret in the same namespace with PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's CA certificates in PROXY_CA. Its entry PROXY_URL must equal url. If unset, the pods do not log in to the proxy."
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: "URL of the proxy, with its port and without a login, for example http://proxy.example.com:3128."
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                              rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                        required:
+                        - url
+                        type: object
                       region:
                         description: "Region of the bucket, for example eu-west-1. Default: us-east-1."
                         maxLength: 63
@@ -418,23 +437,39 @@ spec:
                         minLength: 3
                         type: string
                         x-kubernetes-validations:
-                        - message: "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path"
+                        - message: "s3.bucket: use only letters, digits and . - _; omit s3:// and put any directory in storage.path"
                           optionalOldSelf: true
-                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')"
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[^\\W_][\\w.-]*[^\\W_]\\s*$')"
                       endpoint:
                         maxLength: 300
                         minLength: 1
                         type: string
                         x-kubernetes-validations:
-                        - message: "s3.endpoint: must be a URL without bucket or path, for example https://minio.example.com:9000"
+                        - message: "s3.endpoint: must be a URL without the bucket, for example https://minio.example.com:9000"
                           optionalOldSelf: true
-                          rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
                       forcePathStyle:
                         type: boolean
                       kmsKeyId:
                         maxLength: 2048
                         minLength: 1
                         type: string
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                              rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                        required:
+                        - url
+                        type: object
                       region:
                         maxLength: 63
                         minLength: 1

@@ -69,11 +69,11 @@ jobs:
           check-latest: true
           cache-dependency-path: dev/install/**/go.sum
       - if: matrix.part == 'storage'
-        run: sudo apt-get -qq update && sudo apt-get -qq install -y clickhouse-server
+        run: sudo apt-get -qq update && sudo apt-get -qq install -y clickhouse-server squid-openssl
       - run: PATH=$PATH:$CONDA/bin dev/check-all ${{ matrix.part }}
       - name: Test the volume permissions, which needs root
         if: matrix.part == 'storage'
-        run: sudo --preserve-env env "PATH=$PATH" ./mvnw test -Dtest=VolumePermissionsTest
+        run: sudo --preserve-env env "PATH=$PATH" ./mvnw test -Dtest=VolumePermissionsTest,BackupVolumeErrorsTest
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
         with:

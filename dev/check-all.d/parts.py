@@ -117,9 +117,12 @@ LOCAL_PARTS = [
     ),
     Part(
         "storage",
-        "empty and corrupt disks, retained volumes, the start script, volume expansion",
+        "empty and corrupt disks, retained volumes, the start script, volume expansion, backups in S3 and through a proxy",
         local("storage"),
-        needs={"/usr/sbin/clickhouse-server": "apt-get install clickhouse-server"},
+        needs={
+            "/usr/sbin/clickhouse-server": "apt-get install clickhouse-server",
+            "/usr/lib/squid/security_file_certgen": "apt-get install squid-openssl",
+        },
     ),
     Part("cli", "the CLI against a real ensemble, and its kubeconfig handling compared with that of kubectl", local("cli")),
     Part(

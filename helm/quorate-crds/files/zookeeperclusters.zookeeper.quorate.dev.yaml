@@ -1399,18 +1399,18 @@ spec:
                             minLength: 3
                             type: string
                             x-kubernetes-validations:
-                            - message: "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path"
+                            - message: "s3.bucket: use only letters, digits and . - _; omit s3:// and put any directory in storage.path"
                               optionalOldSelf: true
-                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')"
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[^\\W_][\\w.-]*[^\\W_]\\s*$')"
                           endpoint:
                             description: See ZookeeperBackup spec.storage.s3.endpoint.
                             maxLength: 300
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: "s3.endpoint: must be a URL without bucket or path, for example https://minio.example.com:9000"
+                            - message: "s3.endpoint: must be a URL without the bucket, for example https://minio.example.com:9000"
                               optionalOldSelf: true
-                              rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
                           forcePathStyle:
                             description: See ZookeeperBackup spec.storage.s3.forcePathStyle.
                             type: boolean
@@ -1419,6 +1419,25 @@ spec:
                             maxLength: 2048
                             minLength: 1
                             type: string
+                          proxy:
+                            description: See ZookeeperBackup spec.storage.s3.proxy.
+                            properties:
+                              secretName:
+                                description: See ZookeeperBackup spec.storage.s3.proxy.secretName.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                description: See ZookeeperBackup spec.storage.s3.proxy.url.
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                                  rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                            required:
+                            - url
+                            type: object
                           region:
                             description: See ZookeeperBackup spec.storage.s3.region.
                             maxLength: 63
@@ -3539,23 +3558,39 @@ spec:
                             minLength: 3
                             type: string
                             x-kubernetes-validations:
-                            - message: "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path"
+                            - message: "s3.bucket: use only letters, digits and . - _; omit s3:// and put any directory in storage.path"
                               optionalOldSelf: true
-                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')"
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[^\\W_][\\w.-]*[^\\W_]\\s*$')"
                           endpoint:
                             maxLength: 300
                             minLength: 1
                             type: string
                             x-kubernetes-validations:
-                            - message: "s3.endpoint: must be a URL without bucket or path, for example https://minio.example.com:9000"
+                            - message: "s3.endpoint: must be a URL without the bucket, for example https://minio.example.com:9000"
                               optionalOldSelf: true
-                              rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
                           forcePathStyle:
                             type: boolean
                           kmsKeyId:
                             maxLength: 2048
                             minLength: 1
                             type: string
+                          proxy:
+                            properties:
+                              secretName:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                                  rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                            required:
+                            - url
+                            type: object
                           region:
                             maxLength: 63
                             minLength: 1

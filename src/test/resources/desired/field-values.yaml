@@ -99,6 +99,8 @@ restoreFrom.storage.s3.endpoint: {from: "http://a:9000", to: "http://b:9000", gi
 restoreFrom.storage.s3.forcePathStyle: {from: true, to: false, given: {restoreFrom: {storage: {s3: {bucket: mine, endpoint: "http://a:9000"}}}}}
 restoreFrom.storage.s3.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
 restoreFrom.storage.s3.kmsKeyId: {from: alias/mine, to: alias/yours, given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
+restoreFrom.storage.s3.proxy.url: {from: "http://a:3128", to: "http://b:3128", given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
+restoreFrom.storage.s3.proxy.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {s3: {bucket: mine, proxy: {url: "http://a:3128"}}}}}}
 restoreFrom.storage.pod.serviceAccountName: {from: mine, to: yours, given: {restoreFrom: {storage: {claimName: backups}}}}
 restoreFrom.storage.pod.labels: {from: {team: a}, to: {team: b}, given: {restoreFrom: {storage: {claimName: backups}}}}
 restoreFrom.storage.pod.annotations: {from: {note: a}, to: {note: b}, given: {restoreFrom: {storage: {claimName: backups}}}}

@@ -48,7 +48,9 @@
     - set:
         restoreFrom:
           storage:
-            s3: {bucket: backups, endpoint: "http://127.0.0.1:9", region: eu-west-1, secretName: s3, forcePathStyle: true, kmsKeyId: a}
+            s3:
+              {bucket: backups, endpoint: "http://127.0.0.1:9", region: eu-west-1, secretName: s3, forcePathStyle: true, kmsKeyId: a,
+               proxy: {url: "http://127.0.0.1:9", secretName: proxy}}
             pod: {serviceAccountName: zookeeper, labels: {team: shop}, annotations: {example.com/role: a}}
     - set: {paused: true}
       outcome: {reports: spec.paused is true}

@@ -414,7 +414,7 @@ setups:
       - field: restoreFrom.storage.s3.endpoint
         right: http://$S3
         wrong: https://$S3
-        create: {reports: [CrashLoop, request to S3 failed]}
+        create: {reports: [CrashLoop, without TLS]}
         edit: works
         recreate: {reports: RestoreRefused}
         omit: {notApplicable: "Without an endpoint, the manifest refers to AWS, which no test may contact."}
@@ -427,6 +427,12 @@ setups:
       - {field: restoreFrom.storage.s3.region, right: us-east-1, wrong: eu-west-1, create: {reports: [CrashLoop, region]}, outcome: works}
       - {field: restoreFrom.storage.s3.forcePathStyle, right: true, wrong: false, outcome: works}
       - {field: restoreFrom.storage.s3.kmsKeyId, wrong: alias/bakcups, outcome: works}
+      - {field: restoreFrom.storage.s3.proxy.url, wrong: "http://me:password@$S3", outcome: rejected}
+      - field: restoreFrom.storage.s3.proxy.secretName
+        wrong: proxy-login
+        with: {restoreFrom: {storage: {s3: {proxy: {url: "http://$S3"}}}}}
+        create: {reports: proxy-login}
+        outcome: works
 
   - name: adopted
     kind: ZookeeperCluster
@@ -548,6 +554,11 @@ setups:
       - {field: storage.s3.secretName, right: s3, wrong: s3-keys, create: {reports: [Ready=False, s3-keys]}}
       - {field: storage.s3.forcePathStyle, wrong: false, create: works}
       - {field: storage.s3.kmsKeyId, wrong: alias/bakcups, create: works}
+      - {field: storage.s3.proxy.url, wrong: "http://me:password@$S3", create: rejected}
+      - field: storage.s3.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {s3: {proxy: {url: "http://$S3"}}}}
+        create: {reports: proxy-login}
 
   - name: yearly
     kind: ZookeeperBackupSchedule
@@ -591,6 +602,11 @@ setups:
       - {field: storage.s3.secretName, right: s3, wrong: s3-keys, create: {reports: [LogStored=False, s3-keys]}}
       - {field: storage.s3.forcePathStyle, wrong: false, create: works}
       - {field: storage.s3.kmsKeyId, wrong: alias/bakcups, create: works}
+      - {field: storage.s3.proxy.url, wrong: "http://me:password@$S3", create: rejected}
+      - field: storage.s3.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {s3: {proxy: {url: "http://$S3"}}}}
+        create: {reports: proxy-login}
 
   - name: subtree
     kind: ZookeeperRestore
@@ -638,3 +654,8 @@ setups:
       - {field: storage.s3.secretName, right: s3, wrong: s3-keys, create: {reports: s3-keys}}
       - {field: storage.s3.forcePathStyle, wrong: false, create: works}
       - {field: storage.s3.kmsKeyId, wrong: alias/bakcups, create: works}
+      - {field: storage.s3.proxy.url, wrong: "http://me:password@$S3", create: rejected}
+      - field: storage.s3.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {s3: {proxy: {url: "http://$S3"}}}}
+        create: {reports: proxy-login}

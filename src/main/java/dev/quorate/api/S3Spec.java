@@ -8,13 +8,14 @@ import io.fabric8.generator.annotation.ValidationRule;
 /** A bucket in S3 or in an S3-compatible object store, used as backup storage. */
 @ResourcePart
 public record S3Spec(
-    @JsonPropertyDescription("Name of an existing S3 bucket, without s3:// and without a path.")
+    @JsonPropertyDescription(
+            "Name of an existing S3 bucket, without s3:// and without a path. Capitals and underscores require an endpoint with path-style URLs.")
         @Required
         @Size(min = 3, max = 63)
         @ValidationRule(
-            value = Cel.UNCHANGED + "self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')",
+            value = Cel.UNCHANGED + "self.matches(r'^\\s*[^\\W_][\\w.-]*[^\\W_]\\s*$')",
             message =
-                "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path",
+                "s3.bucket: use only letters, digits and . - _; omit s3:// and put any directory in storage.path",
             optionalOldSelf = true)
         @Change(Cost.NOTHING)
         String bucket,
@@ -33,9 +34,9 @@ public record S3Spec(
         @ValidationRule(
             value =
                 Cel.UNCHANGED
-                    + "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')",
+                    + "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')",
             message =
-                "s3.endpoint: must be a URL without bucket or path, for example"
+                "s3.endpoint: must be a URL without the bucket, for example"
                     + " https://minio.example.com:9000",
             optionalOldSelf = true)
         @Change(Cost.NOTHING)
@@ -62,7 +63,26 @@ public record S3Spec(
             "ID, ARN or alias of a KMS key. Uploads then request SSE-KMS with this key, as some bucket policies require. If unset, the bucket's default encryption applies.")
         @Size(min = 1, max = 2048)
         @Change(Cost.NOTHING)
-        String kmsKeyId) {
+        String kmsKeyId,
+    @JsonPropertyDescription(
+            "HTTP proxy for the requests to S3 and, for IRSA, to AWS STS. If unset, the pods connect directly.")
+        ProxySpec proxy) {
+
+  /**
+   * Creates a spec without a proxy.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
+  public S3Spec(
+      String bucket,
+      String region,
+      String endpoint,
+      Boolean forcePathStyle,
+      String secretName,
+      String kmsKeyId) {
+    this(bucket, region, endpoint, forcePathStyle, secretName, kmsKeyId, null);
+  }
 
   /**
    * Creates a spec with the bucket's default encryption.

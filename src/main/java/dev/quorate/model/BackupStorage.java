@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param identity the identity of the pods that access the storage
  */
 public record BackupStorage(
-    String path, StorageType type, Optional<String> keySecret, PodIdentity identity) {
+    String path, BackupStorageType type, Optional<String> keySecret, PodIdentity identity) {
   /** The entry of the key Secret that holds the encryption key. */
   public static final String ENCRYPTION_KEY_ENTRY = "key";
 
@@ -24,7 +24,7 @@ public record BackupStorage(
 
   /** Returns the name of the PVC that holds the backups, if it is one. */
   public Optional<String> pvcName() {
-    return type instanceof StorageType.Pvc pvc ? Optional.of(pvc.name()) : Optional.empty();
+    return type instanceof BackupStorageType.Pvc pvc ? Optional.of(pvc.name()) : Optional.empty();
   }
 
   /** The ServiceAccount and the additional metadata of a pod. */

@@ -1,10 +1,7 @@
 package dev.quorate.testing;
 
-import dev.quorate.BackupMain;
 import dev.quorate.local.process.ProcessWaiter;
-import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.RestoreParameters;
-import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,28 +20,8 @@ public record RestoreTrialProcess(int exitCode, Path output, Path terminationLog
    */
   public static RestoreTrialProcess run(
       RestoreParameters request, Path folder, Map<String, String> environment) throws IOException {
-    var output = folder.resolve("output");
-    var terminationLog = folder.resolve("termination-log");
-    var program =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx96m",
-                "-Djute.maxbuffer=1073741823",
-                "-Djava.io.tmpdir=" + folder,
-                "-Dquorate.termination.log=" + terminationLog,
-                "-cp",
-                System.getProperty("java.class.path"),
-                BackupMain.class.getName(),
-                "try")
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    program.environment().clear();
-    program.environment().putAll(environment);
-    program.environment().put("AWS_EC2_METADATA_DISABLED", "true");
-    program.environment().put(BackupEnvVar.TASK.variableName(), TaskJson.write(request));
-    return new RestoreTrialProcess(
-        ProcessWaiter.awaitExit(program.start()), output, terminationLog);
+    var program = new BackupProgram(folder);
+    int exitCode = ProcessWaiter.awaitExit(program.start("try", request, environment));
+    return new RestoreTrialProcess(exitCode, program.output(), program.terminationLog());
   }
 }

@@ -4,11 +4,11 @@ import dev.quorate.ensemble.desired.pod.RestoreTrialPod;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
-import dev.quorate.model.StorageType;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -32,7 +32,7 @@ public final class RestoreTrials {
     var storage =
         new BackupStorage(
             "ns/zk",
-            new StorageType.Pvc("backups"),
+            new BackupStorageType.Pvc("backups"),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     return new RestoreSource(

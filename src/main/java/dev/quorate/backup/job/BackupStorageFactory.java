@@ -2,6 +2,7 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.HttpProxy;
 import dev.quorate.backup.storage.S3Bucket;
 import dev.quorate.backup.storage.S3Storage;
 import dev.quorate.model.job.StorageLocation;
@@ -30,6 +31,12 @@ public final class BackupStorageFactory {
         Optional.ofNullable(location.endpoint()).map(URI::create),
         location.pathStyle(),
         Optional.ofNullable(location.secret()).map(Path::of),
-        Optional.ofNullable(location.kmsKeyId()));
+        Optional.ofNullable(location.kmsKeyId()),
+        Optional.ofNullable(location.proxy()).map(BackupStorageFactory::toProxy));
+  }
+
+  private static HttpProxy toProxy(StorageLocation.Proxy proxy) {
+    return new HttpProxy(
+        URI.create(proxy.url()), Optional.ofNullable(proxy.secret()).map(Path::of));
   }
 }

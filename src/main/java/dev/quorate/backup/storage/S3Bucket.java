@@ -19,4 +19,5 @@ public record S3Bucket(
     Optional<URI> endpoint,
     boolean pathStyle,
     Optional<Path> secretDir,
-    Optional<String> kmsKeyId) {}
+    Optional<String> kmsKeyId,
+    Optional<HttpProxy> proxy) {}

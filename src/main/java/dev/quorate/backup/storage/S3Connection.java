@@ -3,22 +3,19 @@ package dev.quorate.backup.storage;
 import dev.quorate.model.S3SecretKey;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -26,23 +23,22 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 
 /**
  * Provides an S3 client with settings that most S3-compatible services support, and rebuilds it
- * when the trusted CA changes. Credentials come from the storage Secret or, without one, from the
- * default AWS provider chain, for example the IAM role of the pod's service account.
+ * when a trusted CA or the login for the proxy changes.
  */
 final class S3Connection implements AutoCloseable {
   /** These attempts take about a minute, which is enough for a storage service to restart. */
   private static final int MAX_ATTEMPTS = 8;
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-
   private final S3Bucket bucket;
   private final BackoffStrategy backoff;
   private final Duration socketTimeout;
-  private final Optional<MountedS3Secret> secret;
-  private final AwsCredentialsProvider credentials;
 
-  private Optional<String> caPem = Optional.empty();
+  private Settings settings;
+  private S3Credentials credentials;
   private S3Client client;
+
+  /** What the Secrets contribute to a client. */
+  private record Settings(Optional<String> caPem, Optional<HttpProxy.Access> proxy) {}
 
   /**
    * Creates the connection.
@@ -53,65 +49,47 @@ final class S3Connection implements AutoCloseable {
     this.bucket = bucket;
     this.backoff = backoff;
     this.socketTimeout = socketTimeout;
-    this.secret = bucket.secretDir().map(MountedS3Secret::new);
-    var defaultProvider = DefaultCredentialsProvider.builder().build();
-    this.credentials =
-        secret
-            .<AwsCredentialsProvider>map(fromSecret ->
-                AwsCredentialsProviderChain.builder()
-                    .credentialsProviders(fromSecret, defaultProvider)
-                    .reuseLastProviderEnabled(false)
-                    .build())
-            .orElse(defaultProvider);
   }
 
   /**
    * Returns the client without sending a request to the bucket.
    *
-   * @throws IOException if there are no credentials or the CA certificate is invalid
+   * @throws IOException if there are no credentials or a Secret is invalid
    */
   synchronized S3Client client() throws IOException {
-    try {
-      credentials.resolveCredentials();
-    } catch (SdkException e) {
-      throw new IOException(
-          "found no S3 credentials. Set s3.secretName to a Secret that contains them, or give"
-              + " this pod's ServiceAccount an IAM role (IRSA): "
-              + e.getMessage(),
-          e);
-    }
-    var currentCaPem =
-        secret.isPresent()
-            ? secret.get().find(S3SecretKey.CA_CERTIFICATE)
-            : Optional.<String>empty();
-    if (client == null || !currentCaPem.equals(caPem)) {
-      var next = buildClient(currentCaPem);
+    var current = readSettings();
+    if (!current.equals(settings)) {
+      var http = AwsHttpClients.forBucket(bucket, current.proxy(), current.caPem(), socketTimeout);
+      var nextCredentials = S3Credentials.of(bucket, current.proxy());
       close();
-      client = next;
-      caPem = currentCaPem;
+      credentials = nextCredentials;
+      client = buildClient(http);
+      settings = current;
     }
+    credentials.require();
     return client;
   }
 
-  private S3Client buildClient(Optional<String> caPem) throws IOException {
-    var http =
-        Apache5HttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(socketTimeout);
-    if (caPem.isPresent()) {
-      var trustManagers = S3TrustManagers.withAdditionalCas(caPem.get());
-      http.tlsTrustManagersProvider(() -> trustManagers);
-    }
+  private Settings readSettings() throws IOException {
+    var secret = bucket.secretDir().map(MountedS3Secret::new);
+    return new Settings(
+        secret.isPresent() ? secret.get().find(S3SecretKey.CA_CERTIFICATE) : Optional.empty(),
+        bucket.proxy().isPresent() ? Optional.of(bucket.proxy().get().read()) : Optional.empty());
+  }
+
+  private S3Client buildClient(SdkHttpClient.Builder<?> http) {
     var builder =
         S3Client.builder()
             .region(Region.of(bucket.region()))
-            .credentialsProvider(credentials)
+            .credentialsProvider(credentials.provider())
             .httpClientBuilder(http)
             // Services other than AWS support neither these checksums nor chunked signing.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(S3Configuration.builder().chunkedEncodingEnabled(false).build())
             .forcePathStyle(bucket.pathStyle())
-            .overrideConfiguration(settings ->
-                settings
+            .overrideConfiguration(overrides ->
+                overrides
                     .addExecutionInterceptor(new ErrorBodyInterceptor())
                     .retryStrategy(
                         AwsRetryStrategy.standardRetryStrategy().toBuilder()
@@ -126,6 +104,7 @@ final class S3Connection implements AutoCloseable {
   public synchronized void close() {
     if (client != null) {
       client.close();
+      credentials.close();
     }
   }
 
@@ -143,9 +122,18 @@ final class S3Connection implements AutoCloseable {
       if (context.httpResponse().isSuccessful()) {
         return context.responseBody();
       }
-      var body = context.responseBody().map(SdkBytes::fromInputStream);
+      var body = context.responseBody().map(ErrorBodyInterceptor::read);
       attributes.putAttribute(ERROR_BODY, body.orElse(null));
       return body.map(SdkBytes::asInputStream);
+    }
+
+    /** A server may reset the connection right after an error, as a TLS port does for plaintext. */
+    private static SdkBytes read(InputStream body) {
+      try {
+        return SdkBytes.fromInputStream(body);
+      } catch (UncheckedIOException _) {
+        return SdkBytes.fromUtf8String("");
+      }
     }
 
     @Override

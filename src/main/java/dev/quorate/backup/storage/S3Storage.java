@@ -1,15 +1,14 @@
 package dev.quorate.backup.storage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -45,9 +44,9 @@ public final class S3Storage implements BackupStorageBackend {
   private final S3Connection connection;
   private final S3Connection largeUploads;
   private final LongFunction<Duration> uploadTimeout;
+  private final S3Bucket location;
   private final String bucket;
   private final String prefix;
-  private final Optional<String> kmsKeyId;
 
   /** An S3 operation, with the verb and the required IAM permission for error messages. */
   private enum Operation {
@@ -97,7 +96,7 @@ public final class S3Storage implements BackupStorageBackend {
     this.uploadTimeout = uploadTimeout;
     this.bucket = bucket.name();
     this.prefix = path + "/";
-    this.kmsKeyId = bucket.kmsKeyId();
+    this.location = bucket;
   }
 
   /**
@@ -115,12 +114,15 @@ public final class S3Storage implements BackupStorageBackend {
     long bytes = Files.size(file);
     if (bytes > MAX_OBJECT_BYTES) {
       throw new IOException(
-          "the file is larger than 4.995 GiB, which is the limit for a single S3 upload");
+          describe(Operation.WRITE, name)
+              + "the file is larger than 4.995 GiB, which is the limit for a single S3 upload; use a PVC");
     }
     var digest = Base64.getEncoder().encodeToString(BackupRepository.digest(file, "MD5"));
     var request = PutObjectRequest.builder().bucket(bucket).key(prefix + name).contentMD5(digest);
-    kmsKeyId.ifPresent(
-        id -> request.serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsKeyId(id));
+    location
+        .kmsKeyId()
+        .ifPresent(
+            id -> request.serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsKeyId(id));
     request.overrideConfiguration(
         settings -> settings.apiCallAttemptTimeout(uploadTimeout.apply(bytes)));
     execute(
@@ -206,30 +208,39 @@ public final class S3Storage implements BackupStorageBackend {
 
   private <T> T execute(Operation operation, String name, Function<S3Client, T> call)
       throws IOException {
-    var client = (operation == Operation.WRITE_LARGE ? largeUploads : connection).client();
+    var place = describe(operation, name);
+    S3Client client;
+    try {
+      client = (operation == Operation.WRITE_LARGE ? largeUploads : connection).client();
+    } catch (IOException e) {
+      throw new IOException(place + e.getMessage(), e);
+    }
     try {
       return call.apply(client);
     } catch (AwsServiceException e) {
-      var error = new S3Error(e, operation.permission);
-      var message =
-          "S3 rejected the request to %s %s in bucket %s: %s"
-              .formatted(operation.verb, prefix + name, bucket, error);
+      var error = new S3Error(e, location);
+      var message = place + error.explain(operation.permission);
       throw error.isStorageFull()
           ? new StorageFullException(message, e)
           : new IOException(message, e);
-    } catch (SdkException e) {
-      throw new IOException("the request to S3 failed: " + describeFailure(e), e);
+    } catch (SdkException | UncheckedIOException e) {
+      throw new IOException(place + new ConnectionError(e, location, host(client)), e);
     }
   }
 
-  private static String describeFailure(SdkException e) {
-    boolean isUntrusted =
-        Stream.<Throwable>iterate(e, cause -> cause != null, Throwable::getCause)
-            .anyMatch(CertPathBuilderException.class::isInstance);
-    return isUntrusted
-        ? "the endpoint's TLS certificate is signed by an unknown CA; add the CA certificate as"
-            + " ca.crt to the Secret in s3.secretName"
-        : e.getMessage();
+  /** Returns the start of an error message. */
+  private String describe(Operation operation, String name) {
+    return "cannot %s %s in S3 bucket %s %s%s: "
+        .formatted(
+            operation.verb,
+            prefix + name,
+            bucket,
+            location.endpoint().map(url -> "at " + url).orElse("in " + location.region()),
+            location.proxy().map(proxy -> " through the proxy " + proxy.url()).orElse(""));
+  }
+
+  private String host(S3Client client) {
+    return client.utilities().getUrl(request -> request.bucket(bucket).key(prefix)).getHost();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.model.S3SecretKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,12 +24,14 @@ final class S3TrustManagers {
   /**
    * Returns trust managers for the runtime's default CAs and the given ones.
    *
-   * @param additionalPem the additional CA certificates, as PEM
+   * @param pemBySource the additional CA certificates, by their place in a Secret
    */
-  static TrustManager[] withAdditionalCas(String additionalPem) throws IOException {
+  static TrustManager[] withAdditionalCas(Map<String, String> pemBySource) throws IOException {
     try {
-      var all = new ArrayList<Certificate>(parse(additionalPem));
-      all.addAll(defaultCas());
+      var all = new ArrayList<Certificate>(defaultCas());
+      for (var pem : pemBySource.entrySet()) {
+        all.addAll(parse(pem.getKey(), pem.getValue()));
+      }
       var store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
       for (var ca : all) {
@@ -41,22 +43,22 @@ final class S3TrustManagers {
     }
   }
 
-  private static Collection<? extends Certificate> parse(String text) throws IOException {
+  private static Collection<? extends Certificate> parse(String source, String text)
+      throws IOException {
     var pem = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     try {
       var found = CertificateFactory.getInstance("X.509").generateCertificates(pem);
       if (found.isEmpty()) {
-        throw new IOException(invalidCaMessage());
+        throw new IOException(invalidCaMessage(source));
       }
       return found;
     } catch (CertificateException e) {
-      throw new IOException(invalidCaMessage(), e);
+      throw new IOException(invalidCaMessage(source), e);
     }
   }
 
-  private static String invalidCaMessage() {
-    return "%s in the Secret in s3.secretName is not a PEM certificate; it must start with %s"
-        .formatted(S3SecretKey.CA_CERTIFICATE.key(), "-----BEGIN CERTIFICATE-----");
+  private static String invalidCaMessage(String source) {
+    return source + " is not a PEM certificate; it must start with -----BEGIN CERTIFICATE-----";
   }
 
   private static List<? extends Certificate> defaultCas() throws GeneralSecurityException {

@@ -243,7 +243,7 @@ public record TransactionLogArchive(
   /** A missing key and the pod's own disk say nothing about the stored file. */
   private static IOException explain(Segment segment, IOException error) {
     var cause = Objects.requireNonNullElse(error.getMessage(), "it is truncated");
-    return error instanceof BackupKey.UnknownKeyException || DirectoryStorage.isDiskFull(error)
+    return error instanceof BackupKey.UnknownKeyException || VolumeError.isDiskFull(error)
         ? new IOException("%s cannot be read: %s".formatted(segment.name(), cause), error)
         : DamagedFileException.corrupt(segment.name(), cause);
   }

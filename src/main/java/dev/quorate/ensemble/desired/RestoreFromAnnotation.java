@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.Fingerprint;
+import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.RestoreSource;
-import dev.quorate.model.StorageType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +55,8 @@ public final class RestoreFromAnnotation {
     var parts = new ArrayList<>(List.of(storage.path()));
     parts.addAll(
         switch (storage.type()) {
-          case StorageType.Pvc pvc -> List.of(pvc.name(), "", "");
-          case StorageType.S3 s3 -> List.of("", s3.name(), s3.endpoint().orElse(""));
+          case BackupStorageType.Pvc pvc -> List.of(pvc.name(), "", "");
+          case BackupStorageType.S3 s3 -> List.of("", s3.name(), s3.endpoint().orElse(""));
         });
     parts.add(restoreSource.backup().orElse(""));
     parts.add(restoreSource.until().map(Instant::toString).orElse(""));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.quorate.model.StorageType;
+import dev.quorate.model.BackupStorageType;
 
 /**
  * The location of the backup storage as seen from inside a backup or restore pod. It is part of the
@@ -28,8 +28,10 @@ public sealed interface StorageLocation {
    * Returns a location in S3.
    *
    * @param secretMountPath where the container finds the bucket's Secret, if the bucket has one
+   * @param proxyMountPath the same for the Secret of the proxy
    */
-  static InS3 inS3(String path, StorageType.S3 bucket, String secretMountPath) {
+  static InS3 inS3(
+      String path, BackupStorageType.S3 bucket, String secretMountPath, String proxyMountPath) {
     return new InS3(
         path,
         bucket.name(),
@@ -37,7 +39,19 @@ public sealed interface StorageLocation {
         bucket.endpoint().orElse(null),
         bucket.pathStyle(),
         bucket.secret().map(_ -> secretMountPath).orElse(null),
-        bucket.kmsKeyId().orElse(null));
+        bucket.kmsKeyId().orElse(null),
+        bucket.proxy().map(proxy -> Proxy.of(proxy, proxyMountPath)).orElse(null));
+  }
+
+  /**
+   * An HTTP proxy in front of a storage service.
+   *
+   * @param secret the mount path of the proxy's Secret; null if there is none
+   */
+  record Proxy(String url, String secret) {
+    static Proxy of(BackupStorageType.Proxy proxy, String mountPath) {
+      return new Proxy(proxy.url(), proxy.secret().map(_ -> mountPath).orElse(null));
+    }
   }
 
   /**
@@ -61,6 +75,7 @@ public sealed interface StorageLocation {
    * @param pathStyle whether URLs contain the bucket name in the path instead of the host name
    * @param secret the mount path of the Secret with the S3 credentials; null if there is none
    * @param kmsKeyId the key for server-side encryption; null for the bucket's default
+   * @param proxy null for direct connections
    */
   record InS3(
       String path,
@@ -69,6 +84,7 @@ public sealed interface StorageLocation {
       String endpoint,
       boolean pathStyle,
       String secret,
-      String kmsKeyId)
+      String kmsKeyId,
+      Proxy proxy)
       implements StorageLocation {}
 }

@@ -8,8 +8,8 @@ import dev.quorate.ensemble.planner.ReconcileIntervals;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.StorageType;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import java.time.Duration;
@@ -43,12 +43,13 @@ final class EnsembleCacheFixture {
   /** Returns an S3 storage whose credentials are in the Secret {@code read-only}. */
   static BackupStorage readOnlyBucket(String path) {
     var bucket =
-        new StorageType.S3(
+        new BackupStorageType.S3(
             "backups",
             "us-east-1",
             Optional.empty(),
             false,
             Optional.of("read-only"),
+            Optional.empty(),
             Optional.empty());
     return new BackupStorage(path, bucket, Optional.empty(), BackupStorage.PodIdentity.DEFAULT);
   }

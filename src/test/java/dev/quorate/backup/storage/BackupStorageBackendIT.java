@@ -103,6 +103,7 @@ class BackupStorageBackendIT {
         Optional.of(servers.get(vendor).address()),
         true,
         Optional.of(secret),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -165,7 +166,10 @@ class BackupStorageBackendIT {
     try (var missing = store(vendor, "missing", ownerSecret, "team/zk")) {
       assertThatThrownBy(missing::list)
           .isInstanceOf(IOException.class)
-          .hasMessageContainingAll("missing", "HTTP 404, NoSuchBucket");
+          .hasMessageContainingAll(
+              "S3 bucket missing at https://localhost",
+              "HTTP 404, NoSuchBucket",
+              "correct s3.bucket");
     }
     var wrong =
         secret(
@@ -177,7 +181,8 @@ class BackupStorageBackendIT {
                 "another"));
     try (var store = store(vendor, LOCKED, wrong, "team/zk")) {
       assertThatThrownBy(store::list)
-          .hasMessageContainingAll(LOCKED, "HTTP 403, SignatureDoesNotMatch");
+          .hasMessageContainingAll(
+              LOCKED, "HTTP 403, SignatureDoesNotMatch", "the Secret in s3.secretName");
     }
   }
 
@@ -206,7 +211,7 @@ class BackupStorageBackendIT {
                 store,
                 LOCKED,
                 new MountedS3Secret(ownerSecret),
-                S3TrustManagers.withAdditionalCas(caPem));
+                S3TrustManagers.withAdditionalCas(Map.of("the test CA", caPem)));
       };
     }
   }
@@ -225,7 +230,7 @@ class BackupStorageBackendIT {
             return store.list();
           });
       assertThatThrownBy(() -> store(vendor, LOCKED, ownerSecret, "away").list())
-          .hasMessageContaining("the request to S3 failed");
+          .hasMessageContaining("refused the connection");
       server.resume();
       assertThat(Eventually.awaitResult("a backup", written)).containsExactly("one.json");
     }

@@ -6,6 +6,7 @@ import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.RestoreTrialProcess;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,58 +20,68 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class S3IamRoleTest {
-  private static final String TOKEN = "of-the-role";
+  static final String TOKEN = "of-the-role";
   private static final String LATER = "2099-01-01T00:00:00Z";
+
+  static final String WEB_IDENTITY_RESPONSE =
+      """
+      <AssumeRoleWithWebIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
+        <AssumeRoleWithWebIdentityResult><Credentials>
+          <AccessKeyId>role</AccessKeyId><SecretAccessKey>key</SecretAccessKey>
+          <SessionToken>%s</SessionToken><Expiration>%s</Expiration>
+        </Credentials></AssumeRoleWithWebIdentityResult>
+      </AssumeRoleWithWebIdentityResponse>
+      """
+          .formatted(TOKEN, LATER);
+
+  static final String POD_IDENTITY_RESPONSE =
+      """
+      {"AccessKeyId": "role", "SecretAccessKey": "key", "Token": "%s", "Expiration": "%s"}
+      """
+          .formatted(TOKEN, LATER);
 
   @TempDir Path folder;
 
   @Test
   void webIdentityRoleOfTheServiceAccountIsUsed() throws IOException {
     try (var issuer = StubS3Server.start()) {
-      issuer.respondByDefault(
-          200,
-          """
-          <AssumeRoleWithWebIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
-            <AssumeRoleWithWebIdentityResult><Credentials>
-              <AccessKeyId>role</AccessKeyId><SecretAccessKey>key</SecretAccessKey>
-              <SessionToken>%s</SessionToken><Expiration>%s</Expiration>
-            </Credentials></AssumeRoleWithWebIdentityResult>
-          </AssumeRoleWithWebIdentityResponse>
-          """
-              .formatted(TOKEN, LATER));
-      assertUsesRoleCredentials(
-          Map.of(
-              "AWS_ROLE_ARN",
-              "arn:aws:iam::123456789012:role/backups",
-              "AWS_WEB_IDENTITY_TOKEN_FILE",
-              file("of-kubernetes"),
-              "AWS_REGION",
-              "eu-west-1",
-              "AWS_ENDPOINT_URL_STS",
-              issuer.address().toString()));
+      issuer.respondByDefault(200, WEB_IDENTITY_RESPONSE);
+      assertUsesRoleCredentials(webIdentity(issuer.address().toString(), folder));
     }
   }
 
   @Test
   void podIdentityRoleOfTheServiceAccountIsUsed() throws IOException {
     try (var issuer = StubS3Server.start()) {
-      issuer.respondByDefault(
-          200,
-          """
-          {"AccessKeyId": "role", "SecretAccessKey": "key", "Token": "%s", "Expiration": "%s"}
-          """
-              .formatted(TOKEN, LATER));
-      assertUsesRoleCredentials(
-          Map.of(
-              "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-              issuer.address() + "/v1/credentials",
-              "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
-              file("of-kubernetes")));
+      issuer.respondByDefault(200, POD_IDENTITY_RESPONSE);
+      assertUsesRoleCredentials(podIdentity(issuer.address(), folder));
     }
   }
 
-  private String file(String text) throws IOException {
-    return Files.writeString(folder.resolve("token"), text).toString();
+  /** Returns the variables that EKS injects for IRSA. */
+  static Map<String, String> webIdentity(String tokenService, Path folder) throws IOException {
+    return Map.of(
+        "AWS_ROLE_ARN",
+        "arn:aws:iam::123456789012:role/backups",
+        "AWS_WEB_IDENTITY_TOKEN_FILE",
+        tokenFile(folder),
+        "AWS_REGION",
+        "eu-west-1",
+        "AWS_ENDPOINT_URL_STS",
+        tokenService);
+  }
+
+  /** Returns the variables that EKS injects for Pod Identity. */
+  static Map<String, String> podIdentity(URI agent, Path folder) throws IOException {
+    return Map.of(
+        "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+        agent + "/v1/credentials",
+        "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
+        tokenFile(folder));
+  }
+
+  private static String tokenFile(Path folder) throws IOException {
+    return Files.writeString(folder.resolve("token"), "of-kubernetes").toString();
   }
 
   /**
@@ -97,7 +108,8 @@ class S3IamRoleTest {
             s3.address().toString(),
             /* pathStyle= */ true,
             /* secret= */ null,
-            /* kmsKeyId= */ null);
+            /* kmsKeyId= */ null,
+            /* proxy= */ null);
     var request = new RestoreParameters(location, "nightly", null, false);
     return RestoreTrialProcess.run(request, folder, injected).output();
   }

@@ -22,6 +22,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,6 +68,7 @@ class S3StorageTest {
         Optional.of(endpoint),
         pathStyle,
         Optional.of(secret),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -172,7 +174,8 @@ class S3StorageTest {
             Optional.of(server.address()),
             true,
             Optional.of(secret),
-            keyId);
+            keyId,
+            Optional.empty());
     try (var withKey = new S3Storage(bucket, "team/zk");
         var withoutKey = store(server)) {
       withKey.put("one.json", file);
@@ -205,13 +208,17 @@ class S3StorageTest {
       delimiter = '|',
       textBlock =
           """
-          413 | <html><head><title>Too Large</title></head><h1>Request Entity Too Large</h1>nginx | HTTP 413, Request Entity Too Large nginx
+          413 | <html><head><title>Too Large</title></head><h1>Request Entity Too Large</h1>nginx | HTTP 413, Request Entity Too Large nginx; raise the limit for request sizes of the service or its gateway
           403 | RBAC: access denied | HTTP 403, RBAC: access denied; grant the IAM permission s3:PutObject
           403 | '' | HTTP 403, Forbidden; grant the IAM permission s3:PutObject
-          502 | <h1>Bad Gateway</h1> | HTTP 502, Bad Gateway
-          403 | <Error><Code>InvalidAccessKeyId</Code><Message>No such key</Message></Error> | HTTP 403, InvalidAccessKeyId, No such key
+          502 | <h1>Bad Gateway</h1> | HTTP 502, Bad Gateway; check the health and the load of the service
+          403 | <Error><Code>InvalidAccessKeyId</Code><Message>No such key</Message></Error> | HTTP 403, InvalidAccessKeyId, No such key; correct or renew the credentials in the Secret in s3.secretName
+          301 | <Error><Code>PermanentRedirect</Code></Error> | HTTP 301, PermanentRedirect; set s3.region to the region of the bucket
+          400 | <Error><Code>KMS.NotFoundException</Code></Error> | HTTP 400, KMS.NotFoundException; check s3.kmsKeyId and the state of the key
+          400 | <Error><Code>Novel</Code></Error> | HTTP 400, Novel; look up this error code in the documentation of the service
+          507 | Full | HTTP 507, Full; raise the quota or capacity of the bucket, or lower spec.keep
           """)
-  void errorMessageContainsTheStartOfTheResponseText(
+  void errorMessageHasTheStartOfTheResponseAndARemedy(
       int status, String body, String expectedMessage) {
     for (int attempt = 0; attempt < 8; attempt++) {
       server.enqueue(status, body);
@@ -220,8 +227,8 @@ class S3StorageTest {
       assertThatThrownBy(() -> store.put("one.json", file))
           .isInstanceOf(IOException.class)
           .hasMessage(
-              "S3 rejected the request to write team/zk/one.json in bucket backups: "
-                  + expectedMessage);
+              "cannot write team/zk/one.json in S3 bucket backups at %s: %s",
+              server.address(), expectedMessage);
     }
   }
 
@@ -334,6 +341,83 @@ class S3StorageTest {
   void bucketUrlIsPathStyleOrVirtualHostedAsConfigured() throws IOException {
     assertThat(address(true)).isEqualTo("https://oss.example.com/backups/one.json");
     assertThat(address(false)).isEqualTo("https://backups.oss.example.com/one.json");
+  }
+
+  @Test
+  void pathOfTheEndpointAndCapitalsOfTheBucketAreKept() throws IOException {
+    var endpoint = URI.create(server.address() + "/storage/v1/s3/");
+    var bucket =
+        new S3Bucket(
+            "Zk_Backups",
+            "us-east-1",
+            Optional.of(endpoint),
+            true,
+            Optional.of(secret),
+            Optional.empty(),
+            Optional.empty());
+    try (var store = new S3Storage(bucket, "team/zk")) {
+      store.put("one.json", file);
+    }
+
+    assertThat(server.requests().getFirst().path())
+        .isEqualTo("/storage/v1/s3/Zk_Backups/team/zk/one.json");
+  }
+
+  /** A user who may create backups chooses the proxy, but must not learn the login of another. */
+  @ParameterizedTest
+  @CsvSource({"http://me:hunter2@proxy.test:3128", "http://proxy.test:3128", "''"})
+  void loginIsSentOnlyToTheProxyThatItsSecretNames(String urlInSecret) throws IOException {
+    var login =
+        MountedSecrets.write(
+            folder,
+            Map.of("PROXY_URL", urlInSecret, "PROXY_USERNAME", "me", "PROXY_PASSWORD", "hunter2"));
+    try (var store = storeBehindStub(login)) {
+      assertThatThrownBy(store::list)
+          .hasMessageContainingAll(
+              "through the proxy " + server.address(), "PROXY_URL", "set both to the same URL")
+          .hasMessageNotContaining("hunter2");
+      assertThat(server.requests()).isEmpty();
+
+      Files.writeString(login.resolve("PROXY_URL"), server.address() + "/\n");
+      store.delete("one.json");
+    }
+    assertThat(server.requests().getFirst().header("Proxy-Authorization"))
+        .isEqualTo("Basic " + Base64.getEncoder().encodeToString("me:hunter2".getBytes(UTF_8)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PROXY_USERNAME, has only one of PROXY_USERNAME and PROXY_PASSWORD",
+    "PROXY_CA, PROXY_CA in the Secret in proxy.secretName is not a PEM certificate"
+  })
+  void invalidSecretOfTheProxyIsExplained(String key, String message) throws IOException {
+    var entries = Map.of("PROXY_URL", server.address().toString(), key, "text");
+    try (var store = storeBehindStub(MountedSecrets.write(folder, entries))) {
+      assertThatThrownBy(store::list).hasMessageContaining(message);
+    }
+  }
+
+  /** The SDK would ignore such a proxy, and connect directly. */
+  @Test
+  void proxyWithAnInvalidHostIsNotBypassed() {
+    var proxy = new HttpProxy(URI.create("http://127.0.0.256:3128"), Optional.empty());
+
+    assertThatThrownBy(proxy::read).hasMessageContaining("correct proxy.url");
+  }
+
+  private S3Storage storeBehindStub(Path proxySecret) {
+    var proxy = new HttpProxy(server.address(), Optional.of(proxySecret));
+    return new S3Storage(
+        new S3Bucket(
+            "backups",
+            "us-east-1",
+            Optional.of(server.address()),
+            true,
+            Optional.of(secret),
+            Optional.empty(),
+            Optional.of(proxy)),
+        "team/zk",
+        BackoffStrategy.retryImmediately());
   }
 
   private String address(boolean pathStyle) throws IOException {

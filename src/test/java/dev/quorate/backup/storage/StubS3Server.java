@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.quorate.model.ResourceKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -40,7 +41,7 @@ final class StubS3Server implements AutoCloseable {
   private volatile Response defaultResponse = new Response(200, "");
 
   /** A recorded request. */
-  record Request(Map<String, List<String>> headers, String body) {
+  record Request(String path, Map<String, List<String>> headers, String body) {
     /** Returns null if the header is absent. */
     String header(String name) {
       return headers.entrySet().stream()
@@ -115,9 +116,15 @@ final class StubS3Server implements AutoCloseable {
     try (exchange) {
       requests.add(
           new Request(
+              exchange.getRequestURI().getPath(),
               Map.copyOf(exchange.getRequestHeaders()),
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
       var response = Objects.requireNonNullElse(responses.poll(), defaultResponse);
+      if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"stub\"");
+      } else if (response.status() == HttpURLConnection.HTTP_PROXY_AUTH) {
+        exchange.getResponseHeaders().add("Proxy-Authenticate", "Basic realm=\"stub\"");
+      }
       if (response.text().isEmpty()) {
         exchange.sendResponseHeaders(response.status(), -1);
         return;

@@ -9,11 +9,11 @@ import dev.quorate.ensemble.desired.RestoreFromAnnotation;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
-import dev.quorate.model.StorageType;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
@@ -33,7 +33,7 @@ class RestoreOnOldVolumesTest {
     var storage =
         new BackupStorage(
             "ns/zk",
-            new StorageType.Pvc("backups"),
+            new BackupStorageType.Pvc("backups"),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     return new RestoreSource(

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.RestoreSource;
-import dev.quorate.model.StorageType;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.JoinQueues;
@@ -37,7 +37,7 @@ class StalledConditionTest {
     var storage =
         new BackupStorage(
             "ns/zk",
-            new StorageType.Pvc("backups"),
+            new BackupStorageType.Pvc("backups"),
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     var restored =

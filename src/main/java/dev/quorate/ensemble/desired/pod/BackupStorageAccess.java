@@ -2,8 +2,9 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.BackupStorageType;
+import dev.quorate.model.ProxySecretKey;
 import dev.quorate.model.S3SecretKey;
-import dev.quorate.model.StorageType;
 import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.model.job.TaskJson;
@@ -28,6 +29,9 @@ public final class BackupStorageAccess {
 
   private static final String SECRET_VOLUME = "quorate-store";
   private static final String SECRET_MOUNT_PATH = "/quorate/store";
+  private static final String PROXY_VOLUME = "quorate-proxy";
+  private static final String PROXY_MOUNT_PATH = "/quorate/proxy";
+
   private static final String KEY_VOLUME = "quorate-key";
   private static final String KEY_MOUNT_PATH = "/quorate/key";
 
@@ -47,8 +51,9 @@ public final class BackupStorageAccess {
   /** Returns the location of the backups as seen from inside the container. */
   static StorageLocation location(BackupStorage storage) {
     return switch (storage.type()) {
-      case StorageType.Pvc _ -> StorageLocation.onPvc(storage.path(), MOUNT_PATH);
-      case StorageType.S3 s3 -> StorageLocation.inS3(storage.path(), s3, SECRET_MOUNT_PATH);
+      case BackupStorageType.Pvc _ -> StorageLocation.onPvc(storage.path(), MOUNT_PATH);
+      case BackupStorageType.S3 s3 ->
+          StorageLocation.inS3(storage.path(), s3, SECRET_MOUNT_PATH, PROXY_MOUNT_PATH);
     };
   }
 
@@ -65,6 +70,9 @@ public final class BackupStorageAccess {
             env.add(
                 secretEnvVar(
                     BackupEnvVar.KEY.variableName(), secret, BackupStorage.ENCRYPTION_KEY_ENTRY)));
+    // A pod whose Secret is missing then fails to start with a message that names the Secret.
+    var proxyUrl = ProxySecretKey.URL.key();
+    proxySecretName(storage).ifPresent(secret -> env.add(secretEnvVar(proxyUrl, secret, proxyUrl)));
     return env;
   }
 
@@ -79,8 +87,15 @@ public final class BackupStorageAccess {
 
   private static Optional<String> s3SecretName(BackupStorage storage) {
     return switch (storage.type()) {
-      case StorageType.Pvc _ -> Optional.empty();
-      case StorageType.S3 s3 -> s3.secret();
+      case BackupStorageType.Pvc _ -> Optional.empty();
+      case BackupStorageType.S3 s3 -> s3.secret();
+    };
+  }
+
+  private static Optional<String> proxySecretName(BackupStorage storage) {
+    return switch (storage.type()) {
+      case BackupStorageType.Pvc _ -> Optional.empty();
+      case BackupStorageType.S3 s3 -> s3.proxy().flatMap(BackupStorageType.Proxy::secret);
     };
   }
 
@@ -88,7 +103,9 @@ public final class BackupStorageAccess {
     var pvc = storage.pvcName().map(_ -> PodParts.mount(VOLUME, MOUNT_PATH));
     var secret =
         s3SecretName(storage).map(_ -> PodParts.readOnlyMount(SECRET_VOLUME, SECRET_MOUNT_PATH));
-    return Stream.of(pvc, secret).flatMap(Optional::stream).toList();
+    var proxy =
+        proxySecretName(storage).map(_ -> PodParts.readOnlyMount(PROXY_VOLUME, PROXY_MOUNT_PATH));
+    return Stream.of(pvc, secret, proxy).flatMap(Optional::stream).toList();
   }
 
   public static List<Volume> volumes(BackupStorage storage) {
@@ -101,7 +118,8 @@ public final class BackupStorageAccess {
                     .withNewPersistentVolumeClaim(name, null)
                     .build());
     var secret = s3SecretName(storage).map(BackupStorageAccess::s3SecretVolume);
-    return Stream.of(pvc, secret).flatMap(Optional::stream).toList();
+    var proxy = proxySecretName(storage).map(BackupStorageAccess::proxySecretVolume);
+    return Stream.of(pvc, secret, proxy).flatMap(Optional::stream).toList();
   }
 
   /** Also mounts the encryption key as a file, so that a long-running pod sees a rotated key. */
@@ -123,5 +141,10 @@ public final class BackupStorageAccess {
   private static Volume s3SecretVolume(String secret) {
     var keys = Stream.of(S3SecretKey.values()).map(S3SecretKey::key).toList();
     return PodParts.optionalSecretVolume(SECRET_VOLUME, secret, keys);
+  }
+
+  private static Volume proxySecretVolume(String secret) {
+    var keys = Stream.of(ProxySecretKey.values()).map(ProxySecretKey::key).toList();
+    return PodParts.optionalSecretVolume(PROXY_VOLUME, secret, keys);
   }
 }

@@ -2,14 +2,13 @@ package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.api.BackupPodSpec;
 import dev.quorate.api.BackupStorageSpec;
-import dev.quorate.api.S3Spec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.RestoreSource;
-import dev.quorate.model.StorageType;
 import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,11 +19,6 @@ import java.util.regex.Pattern;
  * and converts it to {@link BackupStorage}.
  */
 public final class BackupStorageRules {
-  private static final Pattern BUCKET = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
-  private static final Pattern REGION = Pattern.compile("[a-zA-Z0-9-]{1,63}");
-  private static final Pattern ENDPOINT =
-      Pattern.compile("https?://[A-Za-z0-9.\\[\\]:-]{1,253}/?", Pattern.CASE_INSENSITIVE);
-  private static final Pattern KMS_KEY = Pattern.compile("[!-~]{1,2048}");
   private static final Pattern OBJECT_NAME =
       Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*");
@@ -100,7 +94,7 @@ public final class BackupStorageRules {
           "use letters, digits and . _ = @ + - separated by slashes, such as backups/zk");
     }
     if (spec.s3() != null) {
-      check(field + ".s3", spec.s3(), report);
+      S3Rules.check(field + ".s3", spec.s3(), report);
     }
     if (spec.pod() != null) {
       stripped(spec.pod().serviceAccountName())
@@ -109,41 +103,11 @@ public final class BackupStorageRules {
     }
   }
 
-  private static void check(String field, S3Spec spec, ValidationReport report) {
-    if (spec.bucket() == null || !BUCKET.matcher(spec.bucket().strip()).matches()) {
-      report.reject(
-          field + ".bucket",
-          MessageValues.quote(SpecValues.orDefault(spec.bucket(), ""))
-              + " is not a valid S3 bucket name",
-          "use only the bucket name, without s3://, and put any prefix in the path field");
-    }
-    if (spec.region() != null && !REGION.matcher(spec.region().strip()).matches()) {
-      report.reject(
-          field + ".region",
-          MessageValues.quote(spec.region()) + " is not a valid region name",
-          "use a value such as eu-west-1");
-    }
-    if (spec.endpoint() != null && !ENDPOINT.matcher(spec.endpoint().strip()).matches()) {
-      report.reject(
-          field + ".endpoint",
-          MessageValues.quote(spec.endpoint()) + " is not a valid S3 endpoint URL",
-          "use a URL without the bucket, such as https://minio.example.com:9000");
-    }
-    stripped(spec.secretName())
-        .ifPresent(name -> checkObjectName(field + ".secretName", name, report));
-    if (spec.kmsKeyId() != null && !KMS_KEY.matcher(spec.kmsKeyId().strip()).matches()) {
-      report.reject(
-          field + ".kmsKeyId",
-          MessageValues.quote(spec.kmsKeyId()) + " is not a valid KMS key",
-          "use the ID, the ARN or the alias of the key, such as alias/zk-backups");
-    }
-  }
-
   private static boolean isValidPath(String path) {
     return PATH.matcher(path).matches() && !path.contains("..");
   }
 
-  private static void checkObjectName(String field, String name, ValidationReport report) {
+  static void checkObjectName(String field, String name, ValidationReport report) {
     if (name != null && !OBJECT_NAME.matcher(name.strip()).matches()) {
       report.reject(
           field,
@@ -174,23 +138,13 @@ public final class BackupStorageRules {
             SpecValues.sortedMapOrEmpty(spec.annotations()));
   }
 
-  private static StorageType toType(BackupStorageSpec spec) {
+  private static BackupStorageType toType(BackupStorageSpec spec) {
     return spec.s3() == null
-        ? new StorageType.Pvc(stripped(spec.claimName()).orElse(""))
-        : toBucket(spec.s3());
+        ? new BackupStorageType.Pvc(stripped(spec.claimName()).orElse(""))
+        : S3Rules.toBucket(spec.s3());
   }
 
-  private static StorageType.S3 toBucket(S3Spec spec) {
-    return new StorageType.S3(
-        spec.bucket().strip(),
-        stripped(spec.region()).orElse("us-east-1"),
-        stripped(spec.endpoint()),
-        spec.endpoint() != null && !Boolean.FALSE.equals(spec.forcePathStyle()),
-        stripped(spec.secretName()),
-        stripped(spec.kmsKeyId()));
-  }
-
-  private static Optional<String> stripped(String value) {
+  static Optional<String> stripped(String value) {
     return Optional.ofNullable(value).map(String::strip);
   }
 

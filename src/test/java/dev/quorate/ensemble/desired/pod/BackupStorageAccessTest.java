@@ -3,12 +3,14 @@ package dev.quorate.ensemble.desired.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.BackupStorageSpec;
+import dev.quorate.api.ProxySpec;
 import dev.quorate.api.S3Spec;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.S3SecretKey;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.model.job.TaskJson;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the volumes and environment variables that give a pod access to the backup storage. */
 class BackupStorageAccessTest {
   private static BackupStorage bucket(String endpoint, Boolean forcePathStyle, String secret) {
-    var bucket = new S3Spec("backups", null, endpoint, forcePathStyle, secret, null);
+    var bucket = new S3Spec("backups", null, endpoint, forcePathStyle, secret, null, null);
     return BackupStorageRules.toBackupStorage(
         new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
   }
@@ -42,12 +44,44 @@ class BackupStorageAccessTest {
 
   @Test
   void kmsKeyReachesThePodWithoutSurroundingSpace() {
-    var bucket = new S3Spec("backups", null, null, null, null, " alias/zk\n");
+    var bucket = new S3Spec("backups", null, null, null, null, " alias/zk\n", null);
     var storage =
         BackupStorageRules.toBackupStorage(
             new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
 
     assertThat(location(storage).kmsKeyId()).isEqualTo("alias/zk");
+  }
+
+  private static BackupStorage behindProxy(String secret) {
+    var proxy = new ProxySpec(" http://proxy:3128\n", secret);
+    var bucket = new S3Spec("backups", null, null, null, null, null, proxy);
+    return BackupStorageRules.toBackupStorage(
+        new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
+  }
+
+  /** A proxy variable would also apply to other requests, and any other key could be a password. */
+  @Test
+  void podGetsOnlyTheProxyKeysOfTheProxySecret() {
+    var storage = behindProxy("login");
+    var secret = BackupStorageAccess.volumes(storage).getFirst().getSecret();
+    var mount = BackupStorageAccess.mounts(storage).getFirst();
+
+    assertThat(secret.getSecretName()).isEqualTo("login");
+    assertThat(secret.getItems())
+        .extracting(KeyToPath::getKey)
+        .containsExactly("PROXY_URL", "PROXY_USERNAME", "PROXY_PASSWORD", "PROXY_CA");
+    assertThat(location(storage).proxy())
+        .isEqualTo(new StorageLocation.Proxy("http://proxy:3128", mount.getMountPath()));
+    assertThat(BackupStorageAccess.environment(location(storage), storage))
+        .extracting(EnvVar::getName)
+        .containsExactly("QUORATE_BACKUP_TASK", "PROXY_URL");
+  }
+
+  @Test
+  void proxyWithoutASecretNeedsNoVolume() {
+    assertThat(BackupStorageAccess.volumes(behindProxy(null))).isEmpty();
+    assertThat(location(behindProxy(null)).proxy())
+        .isEqualTo(new StorageLocation.Proxy("http://proxy:3128", null));
   }
 
   @Test

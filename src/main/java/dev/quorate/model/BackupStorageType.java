@@ -3,7 +3,7 @@ package dev.quorate.model;
 import java.util.Optional;
 
 /** What holds the files of a {@link BackupStorage}, and how to reach it. */
-public sealed interface StorageType {
+public sealed interface BackupStorageType {
   /** Returns what tells this PVC or bucket from all others, whatever the credentials are. */
   Id id();
 
@@ -15,8 +15,15 @@ public sealed interface StorageType {
    */
   record Id(String name, Optional<String> endpoint) {}
 
+  /**
+   * An HTTP proxy in front of a storage service.
+   *
+   * @param secret the name of the Secret with the {@link ProxySecretKey} entries
+   */
+  record Proxy(String url, Optional<String> secret) {}
+
   /** A PVC in the namespace of the pods. */
-  record Pvc(String name) implements StorageType {
+  record Pvc(String name) implements BackupStorageType {
     @Override
     public Id id() {
       return new Id("PVC " + name, Optional.empty());
@@ -38,8 +45,9 @@ public sealed interface StorageType {
       Optional<String> endpoint,
       boolean pathStyle,
       Optional<String> secret,
-      Optional<String> kmsKeyId)
-      implements StorageType {
+      Optional<String> kmsKeyId,
+      Optional<Proxy> proxy)
+      implements BackupStorageType {
     @Override
     public Id id() {
       return new Id("S3 bucket " + name, endpoint);
