@@ -132,10 +132,10 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
                   pod:
-                    description: Identity of the pods that access this storage, for
-                      workload identity, CSI drivers and service meshes. If unset,
-                      the pods use the members' ServiceAccount, and check pods the
-                      namespace's default one.
+                    description: Identity and placement of the pods that access this
+                      storage. If unset, the pods run where the members can and use
+                      their ServiceAccount; a restore check uses the namespace's default
+                      one.
                     properties:
                       annotations:
                         additionalProperties:
@@ -150,14 +150,116 @@ spec:
                         description: 'Additional labels of the pods. Default: none.'
                         maxProperties: 50
                         type: object
+                      nodeAffinity:
+                        description: 'Node affinity of the pods. A full restore ignores
+                          this field. Default: that of the members.'
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: 'Labels that a node must have to run the pods.
+                          A full restore ignores this field. Default: that of the
+                          members.'
+                        maxProperties: 50
+                        type: object
                       serviceAccountName:
                         description: 'Existing ServiceAccount of backup, log, subtree
                           restore and check pods. A full restore runs in a member,
                           and ignores this field. Default: the members'' ServiceAccount,
-                          and for check pods the namespace''s default one.'
+                          and for a restore check the namespace''s default one.'
                         maxLength: 253
                         minLength: 1
                         type: string
+                      tolerations:
+                        description: 'Tolerations that let the pods run on tainted
+                          nodes. A full restore ignores this field. Default: those
+                          of the members.'
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
                     type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
@@ -429,10 +531,104 @@ spec:
                           type: string
                         maxProperties: 50
                         type: object
+                      nodeAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       serviceAccountName:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      tolerations:
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
                     type: object
                   s3:
                     properties:
@@ -751,10 +947,10 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
                   pod:
-                    description: Identity of the pods that access this storage, for
-                      workload identity, CSI drivers and service meshes. If unset,
-                      the pods use the members' ServiceAccount, and check pods the
-                      namespace's default one.
+                    description: Identity and placement of the pods that access this
+                      storage. If unset, the pods run where the members can and use
+                      their ServiceAccount; a restore check uses the namespace's default
+                      one.
                     properties:
                       annotations:
                         additionalProperties:
@@ -769,14 +965,116 @@ spec:
                         description: 'Additional labels of the pods. Default: none.'
                         maxProperties: 50
                         type: object
+                      nodeAffinity:
+                        description: 'Node affinity of the pods. A full restore ignores
+                          this field. Default: that of the members.'
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: 'Labels that a node must have to run the pods.
+                          A full restore ignores this field. Default: that of the
+                          members.'
+                        maxProperties: 50
+                        type: object
                       serviceAccountName:
                         description: 'Existing ServiceAccount of backup, log, subtree
                           restore and check pods. A full restore runs in a member,
                           and ignores this field. Default: the members'' ServiceAccount,
-                          and for check pods the namespace''s default one.'
+                          and for a restore check the namespace''s default one.'
                         maxLength: 253
                         minLength: 1
                         type: string
+                      tolerations:
+                        description: 'Tolerations that let the pods run on tainted
+                          nodes. A full restore ignores this field. Default: those
+                          of the members.'
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
                     type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
@@ -897,6 +1195,10 @@ spec:
               observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
+              checkedStorage:
+                description: Fingerprint of the last storage in which a check or a
+                  backup has succeeded.
+                type: string
               conditions:
                 description: 'The conditions Ready, LogStored and LogContinuous (only
                   with continuous: true), and Stalled (no backups are taken until
@@ -1106,10 +1408,104 @@ spec:
                           type: string
                         maxProperties: 50
                         type: object
+                      nodeAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       serviceAccountName:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      tolerations:
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
                     type: object
                   s3:
                     properties:
@@ -1195,6 +1591,8 @@ spec:
             default:
               observedGeneration: -1
             properties:
+              checkedStorage:
+                type: string
               conditions:
                 items:
                   properties:
@@ -2899,11 +3297,108 @@ spec:
                             description: See ZookeeperBackup spec.storage.pod.labels.
                             maxProperties: 50
                             type: object
+                          nodeAffinity:
+                            description: See ZookeeperBackup spec.storage.pod.nodeAffinity.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                items:
+                                  properties:
+                                    preference:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                      type: object
+                                    weight:
+                                      type: integer
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                properties:
+                                  nodeSelectorTerms:
+                                    items:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                      type: object
+                                    type: array
+                                type: object
+                            type: object
+                          nodeSelector:
+                            additionalProperties:
+                              type: string
+                            description: See ZookeeperBackup spec.storage.pod.nodeSelector.
+                            maxProperties: 50
+                            type: object
                           serviceAccountName:
                             description: See ZookeeperBackup spec.storage.pod.serviceAccountName.
                             maxLength: 253
                             minLength: 1
                             type: string
+                          tolerations:
+                            description: See ZookeeperBackup spec.storage.pod.tolerations.
+                            items:
+                              properties:
+                                effect:
+                                  type: string
+                                key:
+                                  type: string
+                                operator:
+                                  type: string
+                                tolerationSeconds:
+                                  type: integer
+                                value:
+                                  type: string
+                              type: object
+                            maxItems: 50
+                            type: array
                         type: object
                       s3:
                         description: See ZookeeperBackup spec.storage.s3.
@@ -5324,10 +5819,104 @@ spec:
                               type: string
                             maxProperties: 50
                             type: object
+                          nodeAffinity:
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                items:
+                                  properties:
+                                    preference:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                      type: object
+                                    weight:
+                                      type: integer
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                properties:
+                                  nodeSelectorTerms:
+                                    items:
+                                      properties:
+                                        matchExpressions:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          items:
+                                            properties:
+                                              key:
+                                                type: string
+                                              operator:
+                                                type: string
+                                              values:
+                                                items:
+                                                  type: string
+                                                type: array
+                                            type: object
+                                          type: array
+                                      type: object
+                                    type: array
+                                type: object
+                            type: object
+                          nodeSelector:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
                           serviceAccountName:
                             maxLength: 253
                             minLength: 1
                             type: string
+                          tolerations:
+                            items:
+                              properties:
+                                effect:
+                                  type: string
+                                key:
+                                  type: string
+                                operator:
+                                  type: string
+                                tolerationSeconds:
+                                  type: integer
+                                value:
+                                  type: string
+                              type: object
+                            maxItems: 50
+                            type: array
                         type: object
                       s3:
                         properties:
@@ -6112,8 +6701,9 @@ spec:
                 properties:
                   backup:
                     description: Name of any backup of the ensemble. It selects the
-                      ensemble if the storage path has backups of several. If unset,
-                      the path must have backups of only one ensemble.
+                      ensemble if the storage path has backups of several. A full
+                      name (<backup>.<uid>) does so even after that backup has expired.
+                      If unset, the path must have backups of only one ensemble.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -6126,7 +6716,8 @@ spec:
                   maxAgeMinutes:
                     description: 'Age in minutes above which the newest data that
                       a check has restored counts as too old. Default: twice intervalMinutes,
-                      plus 5.'
+                      plus 5; without a log archive, plus the time between scheduled
+                      backups.'
                     maximum: 525600
                     minimum: 1
                     type: integer
@@ -6233,10 +6824,10 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
                   pod:
-                    description: Identity of the pods that access this storage, for
-                      workload identity, CSI drivers and service meshes. If unset,
-                      the pods use the members' ServiceAccount, and check pods the
-                      namespace's default one.
+                    description: Identity and placement of the pods that access this
+                      storage. If unset, the pods run where the members can and use
+                      their ServiceAccount; a restore check uses the namespace's default
+                      one.
                     properties:
                       annotations:
                         additionalProperties:
@@ -6251,14 +6842,116 @@ spec:
                         description: 'Additional labels of the pods. Default: none.'
                         maxProperties: 50
                         type: object
+                      nodeAffinity:
+                        description: 'Node affinity of the pods. A full restore ignores
+                          this field. Default: that of the members.'
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: 'Labels that a node must have to run the pods.
+                          A full restore ignores this field. Default: that of the
+                          members.'
+                        maxProperties: 50
+                        type: object
                       serviceAccountName:
                         description: 'Existing ServiceAccount of backup, log, subtree
                           restore and check pods. A full restore runs in a member,
                           and ignores this field. Default: the members'' ServiceAccount,
-                          and for check pods the namespace''s default one.'
+                          and for a restore check the namespace''s default one.'
                         maxLength: 253
                         minLength: 1
                         type: string
+                      tolerations:
+                        description: 'Tolerations that let the pods run on tainted
+                          nodes. A full restore ignores this field. Default: those
+                          of the members.'
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
                     type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
@@ -6590,10 +7283,104 @@ spec:
                           type: string
                         maxProperties: 50
                         type: object
+                      nodeAffinity:
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            items:
+                              properties:
+                                preference:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                weight:
+                                  type: integer
+                              type: object
+                            type: array
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            properties:
+                              nodeSelectorTerms:
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                    matchFields:
+                                      items:
+                                        properties:
+                                          key:
+                                            type: string
+                                          operator:
+                                            type: string
+                                          values:
+                                            items:
+                                              type: string
+                                            type: array
+                                        type: object
+                                      type: array
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       serviceAccountName:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      tolerations:
+                        items:
+                          properties:
+                            effect:
+                              type: string
+                            key:
+                              type: string
+                            operator:
+                              type: string
+                            tolerationSeconds:
+                              type: integer
+                            value:
+                              type: string
+                          type: object
+                        maxItems: 50
+                        type: array
                     type: object
                   s3:
                     properties:

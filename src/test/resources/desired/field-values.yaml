@@ -103,6 +103,12 @@ restoreFrom.storage.s3.proxy.url: {from: "http://a:3128", to: "http://b:3128", g
 restoreFrom.storage.s3.proxy.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {s3: {bucket: mine, proxy: {url: "http://a:3128"}}}}}}
 restoreFrom.storage.pod.serviceAccountName: {from: mine, to: yours, given: {restoreFrom: {storage: {claimName: backups}}}}
 restoreFrom.storage.pod.labels: {from: {team: a}, to: {team: b}, given: {restoreFrom: {storage: {claimName: backups}}}}
+restoreFrom.storage.pod.nodeSelector: {from: {pool: a}, to: {pool: b}, given: {restoreFrom: {storage: {claimName: backups}}}}
+restoreFrom.storage.pod.tolerations: {from: [{key: a}], to: [{key: b}], given: {restoreFrom: {storage: {claimName: backups}}}}
+restoreFrom.storage.pod.nodeAffinity:
+  from: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}
+  to: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 2, preference: {}}]}
+  given: {restoreFrom: {storage: {claimName: backups}}}
 restoreFrom.storage.pod.annotations: {from: {note: a}, to: {note: b}, given: {restoreFrom: {storage: {claimName: backups}}}}
 restoreFrom.until: {from: "2026-12-20T09:14:00Z", to: "2026-12-20T09:15:00Z", given: {restoreFrom: {storage: {claimName: backups}}}}
 adopt.from: {from: PravegaOperator, to: PravegaOperator}

@@ -51,7 +51,13 @@
             s3:
               {bucket: backups, endpoint: "http://127.0.0.1:9", region: eu-west-1, secretName: s3, forcePathStyle: true, kmsKeyId: a,
                proxy: {url: "http://127.0.0.1:9", secretName: proxy}}
-            pod: {serviceAccountName: zookeeper, labels: {team: shop}, annotations: {example.com/role: a}}
+            pod:
+              serviceAccountName: zookeeper
+              labels: {team: shop}
+              annotations: {example.com/role: a}
+              nodeSelector: {pool: backups}
+              nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}
+              tolerations: [{key: dedicated, operator: Exists}]
     - set: {paused: true}
       outcome: {reports: spec.paused is true}
       waits: InvalidSpec

@@ -398,6 +398,11 @@ setups:
       - {field: restoreFrom.storage.pod.serviceAccountName, right: zookeeper, wrong: zookeper, outcome: works}
       - {field: restoreFrom.storage.pod.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: restoreFrom.storage.pod.annotations, right: {example.com/role: a}, wrong: {example.com/rloe: a}, outcome: works}
+      - {field: restoreFrom.storage.pod.nodeSelector, wrong: {pool: bakcups}, outcome: works}
+      - {field: restoreFrom.storage.pod.tolerations, wrong: [{key: dedicatde}], outcome: works}
+      - field: restoreFrom.storage.pod.nodeAffinity
+        wrong: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: spot, operator: DoesNotExist}]}}]}
+        outcome: works
 
   - name: restored-from-s3
     kind: ZookeeperCluster
@@ -540,6 +545,11 @@ setups:
       - {field: storage.path, right: shop, wrong: shpo, create: works}
       - {field: storage.pod.labels, right: {team: shop}, wrong: {taem: shop}, create: works}
       - {field: storage.pod.annotations, right: {example.com/role: a}, wrong: {example.com/rloe: a}, create: works}
+      - {field: storage.pod.nodeSelector, wrong: {pool: "large nodes"}, create: {reports: [InvalidSpec, storage.pod.nodeSelector]}}
+      - {field: storage.pod.tolerations, wrong: [{effect: NoShedule}], create: {reports: [InvalidSpec, storage.pod.tolerations]}}
+      - field: storage.pod.nodeAffinity
+        wrong: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: spot, operator: DoesNotExist}]}}]}
+        create: works
       - {field: storage.pod.serviceAccountName, right: zookeeper, wrong: zookeper, create: {reports: [Ready=False, zookeper]}}
 
   - name: in-s3
@@ -574,7 +584,6 @@ setups:
       - {field: keep.days, right: 30, wrong: 0, create: works}
       - {field: keep.last, right: 7, wrong: 1, create: works}
 
-  # A continuous schedule uses its storage at once. Any other schedule does so only when its first backup is due.
   - name: on-pvc
     kind: ZookeeperBackupSchedule
     needs: [objects, ensemble]
@@ -588,6 +597,11 @@ setups:
       - {field: storage.path, right: shop, wrong: shpo, create: works}
       - {field: storage.pod.labels, right: {team: shop}, wrong: {taem: shop}, create: works}
       - {field: storage.pod.annotations, right: {example.com/role: a}, wrong: {example.com/rloe: a}, create: works}
+      - {field: storage.pod.nodeSelector, wrong: {pool: "large nodes"}, create: {reports: [InvalidSpec, storage.pod.nodeSelector]}}
+      - {field: storage.pod.tolerations, wrong: [{effect: NoShedule}], create: {reports: [InvalidSpec, storage.pod.tolerations]}}
+      - field: storage.pod.nodeAffinity
+        wrong: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: spot, operator: DoesNotExist}]}}]}
+        create: works
       - {field: storage.pod.serviceAccountName, right: zookeeper, wrong: zookeper, create: {reports: zookeper}}
 
   - name: in-s3
@@ -596,9 +610,9 @@ setups:
     ready: [Ready=True, LogStored=True]
     spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true}
     rows:
-      - {field: storage.s3.bucket, right: backups, wrong: bakcups, create: {reports: [LogStored=False, kubectl logs]}}
-      - {field: storage.s3.endpoint, right: "http://$S3", wrong: "https://$S3", create: {reports: [LogStored=False, kubectl logs]}}
-      - {field: storage.s3.region, right: us-east-1, wrong: eu-west-1, create: {reports: [LogStored=False, kubectl logs]}}
+      - {field: storage.s3.bucket, right: backups, wrong: bakcups, create: {reports: [StorageUnavailable, bakcups]}}
+      - {field: storage.s3.endpoint, right: "http://$S3", wrong: "https://$S3", create: {reports: [StorageUnavailable, LogStored=False]}}
+      - {field: storage.s3.region, right: us-east-1, wrong: eu-west-1, create: {reports: [StorageUnavailable, LogStored=False]}}
       - {field: storage.s3.secretName, right: s3, wrong: s3-keys, create: {reports: [LogStored=False, s3-keys]}}
       - {field: storage.s3.forcePathStyle, wrong: false, create: works}
       - {field: storage.s3.kmsKeyId, wrong: alias/bakcups, create: works}
@@ -639,6 +653,11 @@ setups:
       - {field: storage.path, right: shop, wrong: shpo, create: {reports: [DataNotRestorable, shpo]}}
       - {field: storage.pod.labels, right: {team: shop}, wrong: {taem: shop}, create: works}
       - {field: storage.pod.annotations, right: {example.com/role: a}, wrong: {example.com/rloe: a}, create: works}
+      - {field: storage.pod.nodeSelector, wrong: {pool: "large nodes"}, create: {reports: [InvalidSpec, storage.pod.nodeSelector]}}
+      - {field: storage.pod.tolerations, wrong: [{effect: NoShedule}], create: {reports: [InvalidSpec, storage.pod.tolerations]}}
+      - field: storage.pod.nodeAffinity
+        wrong: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: spot, operator: DoesNotExist}]}}]}
+        create: works
       - {field: storage.pod.serviceAccountName, right: zookeeper, wrong: zookeper, create: {reports: zookeper}}
 
   - name: check-in-s3

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.job.BackupJob;
 import dev.quorate.backup.job.BackupReader;
+import dev.quorate.backup.job.BackupStorageFactory;
 import dev.quorate.backup.job.JobEnvironment;
 import dev.quorate.backup.job.LogArchiveJob;
 import dev.quorate.backup.job.LogArchiveProgress;
 import dev.quorate.backup.job.RestoreCheckJob;
 import dev.quorate.backup.job.RestoreJob;
+import dev.quorate.backup.job.StorageCheckJob;
 import dev.quorate.backup.subtree.SubtreeJob;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreTrialResult;
@@ -34,9 +36,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The entry point of the backup and restore pods that the operator creates. Depending on its
- * argument, it takes a backup, archives the transaction log, checks that a backup can be restored,
- * restores one subtree, or restores a backup to the volume of an ensemble's first member. It exits
- * with 0 on success.
+ * argument, it takes a backup, archives the transaction log, checks a storage or that a backup can
+ * be restored, restores one subtree, or restores a backup to the volume of an ensemble's first
+ * member. It exits with 0 on success.
  */
 public final class BackupMain {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMain.class);
@@ -58,7 +60,8 @@ public final class BackupMain {
     TRY,
     RESTORE,
     SUBTREE,
-    CHECK;
+    CHECK,
+    STORAGE;
 
     /** Returns empty unless the arguments are exactly one task name. */
     static Optional<Task> of(List<String> arguments) {
@@ -77,7 +80,7 @@ public final class BackupMain {
     var task = Task.of(List.of(args));
     if (task.isEmpty()) {
       LOG.error(
-          "unknown task {}; expected one of backup, follow, try, restore, subtree or check. Check that this pod has"
+          "unknown task {}; expected one of backup, follow, try, restore, subtree, check or storage. Check that this pod has"
               + " the operator's image (QUORATE_BACKUP_IMAGE)",
           List.of(args));
       System.exit(EXIT_USAGE_ERROR);
@@ -91,6 +94,7 @@ public final class BackupMain {
           case RESTORE -> restore(environment);
           case CHECK -> checkNewestData(environment);
           case SUBTREE -> restoreSubtree(environment);
+          case STORAGE -> checkStorage(environment);
         };
     // Exit explicitly, because ZooKeeper's threads may still be running.
     System.exit(succeeded ? 0 : 1);
@@ -205,6 +209,22 @@ public final class BackupMain {
     LOG.info("{}", result.message());
     writeTerminationMessage(TaskJson.write(result));
     return result.dataTime() != null;
+  }
+
+  private static boolean checkStorage(JobEnvironment environment) {
+    var workDir = TEMP_DIR.resolve("storage");
+    try (var storage = BackupStorageFactory.open(environment.storageCheckTask().place())) {
+      // An invalid encryption key would fail every backup.
+      var _ = environment.key();
+      Directories.deleteRecursively(workDir);
+      new StorageCheckJob(storage).run(Files.createDirectory(workDir));
+      LOG.info("the storage can list, write and read");
+      return true;
+    } catch (IOException e) {
+      LOG.error("the storage check failed: {}", e.getMessage());
+      writeTerminationMessage(e.getMessage());
+      return false;
+    }
   }
 
   /** If this fails, Kubernetes shows the end of the log instead. */

@@ -53,7 +53,7 @@ public record BackupStorageSpec(
         @Change(Cost.NOTHING)
         String keySecretName,
     @JsonPropertyDescription(
-            "Identity of the pods that access this storage, for workload identity, CSI drivers and service meshes. If unset, the pods use the members' ServiceAccount, and check pods the namespace's default one.")
+            "Identity and placement of the pods that access this storage. If unset, the pods run where the members can and use their ServiceAccount; a restore check uses the namespace's default one.")
         BackupPodSpec pod) {
 
   /**

@@ -13,12 +13,12 @@ public record RestoreCheckSpec(
         @Max(10080)
         Integer intervalMinutes,
     @JsonPropertyDescription(
-            "Age in minutes above which the newest data that a check has restored counts as too old. Default: twice intervalMinutes, plus 5.")
+            "Age in minutes above which the newest data that a check has restored counts as too old. Default: twice intervalMinutes, plus 5; without a log archive, plus the time between scheduled backups.")
         @Min(1)
         @Max(525600)
         Integer maxAgeMinutes,
     @JsonPropertyDescription(
-            "Name of any backup of the ensemble. It selects the ensemble if the storage path has backups of several. If unset, the path must have backups of only one ensemble.")
+            "Name of any backup of the ensemble. It selects the ensemble if the storage path has backups of several. A full name (<backup>.<uid>) does so even after that backup has expired. If unset, the path must have backups of only one ensemble.")
         @Size(min = 1, max = 253)
         String backup,
     @JsonPropertyDescription(

@@ -23,7 +23,26 @@ public record ZookeeperBackupScheduleStatus(
     @JsonPropertyDescription(
             "With continuous: true, the ten newest time ranges that point-in-time recovery can"
                 + " restore, oldest first.")
-        List<TimeRangeStatus> restorable) {
+        List<TimeRangeStatus> restorable,
+    @JsonPropertyDescription(
+            "Fingerprint of the last storage in which a check or a backup has succeeded.")
+        String checkedStorage) {
+  /**
+   * Creates a status without a checked storage.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
+  public ZookeeperBackupScheduleStatus(
+      Long observedGeneration,
+      String lastBackup,
+      String lastTaken,
+      String next,
+      List<Condition> conditions,
+      List<TimeRangeStatus> restorable) {
+    this(observedGeneration, lastBackup, lastTaken, next, conditions, restorable, null);
+  }
+
   /**
    * Creates a status without restorable ranges.
    *
@@ -36,7 +55,7 @@ public record ZookeeperBackupScheduleStatus(
       String lastTaken,
       String next,
       List<Condition> conditions) {
-    this(observedGeneration, lastBackup, lastTaken, next, conditions, null);
+    this(observedGeneration, lastBackup, lastTaken, next, conditions, null, null);
   }
 
   /** Treats a status that cannot be read as absent. */

@@ -1,6 +1,10 @@
 package dev.quorate.model;
 
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -27,19 +31,38 @@ public record BackupStorage(
     return type instanceof BackupStorageType.Pvc pvc ? Optional.of(pvc.name()) : Optional.empty();
   }
 
-  /** The ServiceAccount and the additional metadata of a pod. */
+  /** The ServiceAccount, the additional metadata and the placement of a pod. */
   public record PodIdentity(
       Optional<String> serviceAccount,
       SortedMap<String, String> labels,
-      SortedMap<String, String> annotations) {
+      SortedMap<String, String> annotations,
+      Placement placement) {
     /** Adds nothing to a pod. */
     public static final PodIdentity DEFAULT =
         new PodIdentity(
-            Optional.empty(), Collections.emptySortedMap(), Collections.emptySortedMap());
+            Optional.empty(),
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap(),
+            Placement.INHERITED);
+
+    /** Returns a copy with a different ServiceAccount. */
+    public PodIdentity withServiceAccount(String name) {
+      return new PodIdentity(Optional.of(name), labels, annotations, placement);
+    }
 
     /** Returns only the labels and the annotations. */
-    public PodIdentity withoutServiceAccount() {
-      return new PodIdentity(Optional.empty(), labels, annotations);
+    public PodIdentity onlyMetadata() {
+      return new PodIdentity(Optional.empty(), labels, annotations, Placement.INHERITED);
     }
+  }
+
+  /** The nodes that a pod may run on. Each value that is present replaces that of the members. */
+  public record Placement(
+      Optional<Map<String, String>> nodeSelector,
+      Optional<NodeAffinity> nodeAffinity,
+      Optional<List<Toleration>> tolerations) {
+    /** Replaces nothing. */
+    public static final Placement INHERITED =
+        new Placement(Optional.empty(), Optional.empty(), Optional.empty());
   }
 }

@@ -312,6 +312,9 @@ public final class Labels {
   /** Label of a pod that archives the transaction log: the name of its backup schedule. */
   public static final String LOG_OF = GROUP + "/log-of";
 
+  /** Annotation of a pod that checks the storage of a schedule: the fingerprint of that storage. */
+  public static final String CHECKED_STORAGE = GROUP + "/checked-storage";
+
   // Objects of an adoption or migration
 
   /** StatefulSet annotation: the original update strategy, until the source has restarted. */

@@ -80,7 +80,7 @@ record Schema(String kind, List<Field> fields, boolean isImmutable) {
           String path = prefix + property.getKey();
           var schema = property.getValue();
           String description = context + "\n" + schema.path("description").asText();
-          return schema.has("properties") && !path.matches("(observers\\.)?pod\\.\\w+")
+          return schema.has("properties") && !path.matches("(.+\\.)?pod\\.\\w+")
               ? fieldsOf(path + ".", description, schema)
               : Stream.of(new Field(path, required.contains(property.getKey()), description));
         });

@@ -1,6 +1,6 @@
 package dev.quorate.testing;
 
-import dev.quorate.ensemble.desired.pod.RestoreTrialPod;
+import dev.quorate.ensemble.desired.job.RestoreTrialPod;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.model.BackupStorage;

@@ -109,6 +109,7 @@ public final class BackupControllers implements AutoCloseable {
             ZookeeperBackupSchedule.class,
             new BackupScheduleReconciler(
                 new LogArchivePods(writer, dependencies.image(), source, dependencies.logReader()),
+                new StorageChecker(pods, source, this::cachedBackups),
                 uploads,
                 dependencies.logReader(),
                 this::cachedBackups,
@@ -124,7 +125,8 @@ public final class BackupControllers implements AutoCloseable {
             new RestoreReconciler(
                 source.ensembles(),
                 pods,
-                new RestoreCheckScheduler(pods, dependencies.assignsUids(), dependencies.meters()),
+                new RestoreCheckScheduler(
+                    pods, source.ensembles(), dependencies.assignsUids(), dependencies.meters()),
                 new RestoreRuns(writer),
                 this::cachedBackups,
                 dependencies.statusReporter(this::cachedRestores, ZookeeperRestoreSpec::clusterRef),

@@ -2,7 +2,7 @@ package dev.quorate.backup.controller;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperBackup;
-import dev.quorate.ensemble.desired.pod.BackupPod;
+import dev.quorate.ensemble.desired.job.BackupPod;
 import dev.quorate.ensemble.desired.pod.BackupPvcAffinity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.observe.JobPodStatus;

@@ -63,14 +63,7 @@ record BackupPvcPlacement(KubernetesClient client) {
    * exist yet.
    */
   private List<String> accessModes(Pod pod, String pvc) {
-    return client
-        .persistentVolumeClaims()
-        .inNamespace(pod.getMetadata().getNamespace())
-        .withField("metadata.name", pvc)
-        .list()
-        .getItems()
-        .stream()
-        .findFirst()
+    return find(pod.getMetadata().getNamespace(), pvc)
         .map(BackupPvcPlacement::accessModes)
         .orElse(List.of(READ_WRITE_MANY));
   }
@@ -79,6 +72,18 @@ record BackupPvcPlacement(KubernetesClient client) {
     var status = pvc.getStatus();
     boolean isBound = status != null && !status.getAccessModes().isEmpty();
     return isBound ? status.getAccessModes() : pvc.getSpec().getAccessModes();
+  }
+
+  /** The operator may list PVCs, but not get them. */
+  Optional<PersistentVolumeClaim> find(String namespace, String name) {
+    return client
+        .persistentVolumeClaims()
+        .inNamespace(namespace)
+        .withField("metadata.name", name)
+        .list()
+        .getItems()
+        .stream()
+        .findFirst();
   }
 
   private List<Pod> listPodsUsing(Pod pod, String pvc) {

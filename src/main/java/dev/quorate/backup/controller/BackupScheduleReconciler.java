@@ -36,19 +36,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Reconciles ZookeeperBackupSchedule resources. Creates a ZookeeperBackup at each scheduled time,
- * runs the pods that archive the transaction log, and reports when backups are overdue.
+ * checks a new storage, runs the pods that archive the transaction log, and reports when backups
+ * are overdue.
  *
  * @param backups supplies all ZookeeperBackup resources
  */
 @ControllerConfiguration(name = "zookeeperbackupschedule", fieldManager = Labels.MANAGER)
 record BackupScheduleReconciler(
     LogArchivePods logArchivePods,
+    StorageChecker storageChecker,
     LogUploadRequester uploads,
     Function<Pod, List<String>> logReader,
     Supplier<Stream<ZookeeperBackup>> backups,
@@ -56,8 +59,8 @@ record BackupScheduleReconciler(
     StatusReporter statusReporter,
     InstantSource clock)
     implements Reconciler<ZookeeperBackupSchedule> {
-  /** No pod event announces a gap in the archive. */
-  private static final Duration COVERAGE_POLL_INTERVAL = Duration.ofMinutes(1);
+  /** No event announces a gap in the archive, or the deletion of the PVC. */
+  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
   @Override
   public UpdateControl<ZookeeperBackupSchedule> reconcile(
@@ -65,47 +68,87 @@ record BackupScheduleReconciler(
     if (schedule.isMarkedForDeletion() || schedule.getSpec() == null) {
       return UpdateControl.noUpdate();
     }
-    var now = clock.instant();
     var spec = schedule.getSpec();
-    var ownedPods = OwnedPods.of(schedule, context.getSecondaryResources(Pod.class), now);
+    var logPods = logPods(schedule, context);
     var denial = logArchivePods.ensembles().findAccessDenial(schedule, spec.clusterRef());
     if (denial.isPresent()) {
-      logArchivePods.deleteAll(ownedPods);
+      logArchivePods.deleteAll(logPods);
       return reject(schedule, denial.get(), Optional.empty(), context);
     }
+    if (logArchivePods.ensembles().find(schedule, spec.clusterRef())
+        instanceof EnsembleLookup.Result.OtherInstallation) {
+      return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
+    }
     var storageViolation = BackupSpecValidator.validate(spec.unreadable(), spec.storage());
-    var archiveBlocker = storageViolation.or(() -> logArchivePods.reconcile(schedule, ownedPods));
-    var archiveStatus = findArchiveStatus(schedule, ownedPods, archiveBlocker);
+    var archiveBlocker = storageViolation.or(() -> logArchivePods.reconcile(schedule, logPods));
+    var archiveStatus = findArchiveStatus(schedule, logPods, archiveBlocker);
     var violation = storageViolation.or(() -> CronSpecParser.validate(spec));
     if (violation.isPresent()) {
       return reject(schedule, violation.get(), archiveStatus, context);
     }
     deleteOutdatedAttempts(schedule);
+    var storage = ScheduleStorage.read(schedule, logArchivePods.writer().client());
+    return logArchivePods
+        .findSuspensionReason(schedule)
+        .map(reason -> suspend(storage, reason, context))
+        .orElseGet(() -> run(storage, archiveStatus, archiveBlocker, context));
+  }
+
+  private OwnedPods logPods(
+      ZookeeperBackupSchedule schedule, Context<ZookeeperBackupSchedule> context) {
+    return OwnedPods.of(schedule, context.getSecondaryResources(Pod.class), clock.instant())
+        .filter(pod -> !StorageChecker.isCheckPod(pod));
+  }
+
+  private OwnedPods checkPods(
+      ZookeeperBackupSchedule schedule, Context<ZookeeperBackupSchedule> context) {
+    return OwnedPods.of(schedule, context.getSecondaryResources(Pod.class), clock.instant())
+        .filter(StorageChecker::isCheckPod);
+  }
+
+  private UpdateControl<ZookeeperBackupSchedule> suspend(
+      ScheduleStorage storage, String reason, Context<ZookeeperBackupSchedule> context) {
+    var schedule = storage.schedule();
+    meters.remove(schedule.getMetadata().getNamespace(), schedule.getMetadata().getName());
+    var check = storageChecker.stop(schedule, checkPods(schedule, context), storage.findDeletion());
     var state = ScheduledBackups.of(schedule, backupsOf(schedule));
-    var suspension = logArchivePods.findSuspensionReason(schedule);
-    if (suspension.isPresent()) {
-      meters.remove(schedule.getMetadata().getNamespace(), schedule.getMetadata().getName());
-      var suspended = ConditionValue.ofTrue(Reason.BACKUPS_SUSPENDED, suspension.get());
-      report(schedule, new ScheduleHealth(state, Optional.empty()), suspended, context);
-      return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
-    }
-    var health = new ScheduleHealth(state, archiveStatus);
-    recordMetrics(schedule, state.isOverdue(now), health.archiveStatus());
+    var condition = check.problem().orElse(ConditionValue.ofTrue(Reason.BACKUPS_SUSPENDED, reason));
+    report(schedule, new ScheduleHealth(state, Optional.empty(), check), condition, context);
+    return requeueAfter(
+        storage.pvc().isPresent() ? POLL_INTERVAL : ResourceRequeueDelays.STEADY_STATE);
+  }
+
+  private UpdateControl<ZookeeperBackupSchedule> run(
+      ScheduleStorage storage,
+      Optional<LogArchiveStatus> archiveStatus,
+      Optional<ConditionValue> archiveBlocker,
+      Context<ZookeeperBackupSchedule> context) {
+    var now = clock.instant();
+    var schedule = storage.schedule();
+    var state = ScheduledBackups.of(schedule, backupsOf(schedule));
+    var check = storageChecker.reconcile(storage, checkPods(schedule, context), state.isBusy(now));
+    var health = new ScheduleHealth(state, archiveStatus, check);
+    recordMetrics(schedule, state.isOverdue(now), archiveStatus);
     // For a deleted ensemble, only the archive's blocker warns about writes that are not stored.
     var blocker =
-        archiveBlocker
-            .filter(cause -> cause.reason() == Reason.CLUSTER_MISSING)
+        storage
+            .findDeletion()
+            .or(() -> archiveBlocker.filter(cause -> cause.reason() == Reason.CLUSTER_MISSING))
             .or(() -> logArchivePods.findBackupBlocker(schedule))
             .or(() -> state.nextBackupName(now).flatMap(name -> createBackup(name, schedule)))
             .or(() -> archiveBlocker);
-    report(schedule, health, blocker.orElseGet(() -> health.readyCondition(now)), context);
+    var condition = blocker.orElseGet(() -> readyCondition(health, now));
+    report(schedule, health, condition, context);
     boolean isRestoreWaiting =
         logArchivePods.isArchivingEnabled(schedule) && uploads.requestIfNeeded(schedule, now);
     boolean isWaiting =
         isRestoreWaiting
-            || blocker.isPresent()
-            || ownedPods.active().stream().anyMatch(Pod::isMarkedForDeletion);
-    return requeueAfter(isWaiting ? ResourceRequeueDelays.WHILE_WAITING : health.requeueDelay(now));
+            || blocker.or(check::problem).isPresent()
+            || logPods(schedule, context).active().stream().anyMatch(Pod::isMarkedForDeletion);
+    return requeueAfter(
+        isWaiting
+            ? ResourceRequeueDelays.WHILE_WAITING
+            : health.requeueDelay(storage.pvc().isPresent(), now));
   }
 
   /**
@@ -136,7 +179,8 @@ record BackupScheduleReconciler(
     } else {
       recordMetrics(schedule, true, archiveStatus);
     }
-    report(schedule, new ScheduleHealth(null, archiveStatus), cause, context);
+    var check = storageChecker.stop(schedule, checkPods(schedule, context), Optional.empty());
+    report(schedule, new ScheduleHealth(null, archiveStatus, check), cause, context);
     return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
   }
 
@@ -169,30 +213,21 @@ record BackupScheduleReconciler(
    * @param archiveStatus empty if the schedule does not archive the transaction log
    */
   private record ScheduleHealth(
-      ScheduledBackups backups, Optional<LogArchiveStatus> archiveStatus) {
-    Duration requeueDelay(Instant now) {
+      ScheduledBackups backups,
+      Optional<LogArchiveStatus> archiveStatus,
+      StorageChecker.State storage) {
+    Duration requeueDelay(boolean hasPvc, Instant now) {
       return backups.isBusy(now)
           ? ResourceRequeueDelays.WHILE_WAITING
           : Stream.of(
                   backups.cron().nextExecution(now),
                   archiveStatus.flatMap(state -> state.nextCheckTime(now)),
-                  archiveStatus
-                      .filter(LogArchiveStatus::isArchiving)
-                      .map(_ -> now.plus(COVERAGE_POLL_INTERVAL)))
+                  Optional.of(now.plus(POLL_INTERVAL))
+                      .filter(_ -> hasPvc || archiveStatus.isPresent()))
               .flatMap(Optional::stream)
               .min(Comparator.naturalOrder())
               .map(time -> ResourceRequeueDelays.until(time, now))
               .orElse(ResourceRequeueDelays.STEADY_STATE);
-    }
-
-    ConditionValue readyCondition(Instant now) {
-      var condition = BackupScheduleReconciler.readyCondition(backups, now);
-      return condition.isTrue()
-          ? archiveStatus
-              .filter(state -> state.isOverdue(now))
-              .map(LogArchiveStatus::notStoredCondition)
-              .orElse(condition)
-          : condition;
     }
   }
 
@@ -241,29 +276,19 @@ record BackupScheduleReconciler(
     }
   }
 
-  private static ConditionValue readyCondition(ScheduledBackups state, Instant now) {
-    if (state.isOverdue(now)) {
-      return ConditionValue.ofFalse(
-          Reason.BACKUP_OVERDUE,
-          "no backup has succeeded since %s%s"
-              .formatted(
-                  state.lastSuccessTime(),
-                  state.latestFailureMessage().map(cause -> ": " + cause).orElse("")));
-    }
-    if (state.hasLatestFailed()) {
-      return ConditionValue.ofFalse(
-          Reason.BACKUP_FAILED,
-          "the latest backup failed, and the operator will try again: "
-              + state.latestFailureMessage().orElse("no error message was reported"));
-    }
-    return ConditionValue.ofTrue(
-        Reason.BACKUPS_AS_SCHEDULED,
-        state
-            .latestSuccessful()
-            .map(backup ->
-                "the latest backup is %s: %s"
-                    .formatted(OwnedPods.name(backup), ScheduledBackups.readyMessage(backup)))
-            .orElse("no backup has completed yet"));
+  private ConditionValue readyCondition(ScheduleHealth health, Instant now) {
+    var state = health.backups();
+    var blocked = new BlockedBackups(logArchivePods.writer().client());
+    return state
+        .findFailure(now)
+        .or(() -> state.findUnfinished().flatMap(backup -> blocked.findBlocker(backup, now)))
+        .or(health.storage()::problem)
+        .or(() ->
+            health
+                .archiveStatus()
+                .filter(archive -> archive.isOverdue(now))
+                .map(LogArchiveStatus::notStoredCondition))
+        .orElseGet(state::asScheduledCondition);
   }
 
   private void report(
@@ -286,24 +311,32 @@ record BackupScheduleReconciler(
     var latestSuccessful = state.flatMap(ScheduledBackups::latestSuccessful);
     var next =
         state
-            .filter(_ -> condition.reason() != Reason.BACKUPS_SUSPENDED)
+            .filter(_ -> logArchivePods.findSuspensionReason(schedule).isEmpty())
             .flatMap(s -> s.cron().nextExecution(now));
-    Function<List<TimeRangeStatus>, ZookeeperBackupScheduleStatus> statusWith =
-        ranges ->
+    BiFunction<List<TimeRangeStatus>, String, ZookeeperBackupScheduleStatus> statusWith =
+        (ranges, checked) ->
             new ZookeeperBackupScheduleStatus(
                 generation,
                 latestSuccessful.map(OwnedPods::name).orElse(null),
                 latestSuccessful.map(ScheduledBackups::takenAt).map(Instant::toString).orElse(null),
                 next.map(Instant::toString).orElse(null),
                 conditions,
-                ranges);
+                ranges,
+                checked);
     var newGap = restorable.findNewGap(schedule);
     StatusReporter.writeWithNewField(
         "restorable",
         restorable.ranges(),
         ranges ->
-            statusReporter.updateStatus(
-                schedule, new ZookeeperBackupSchedule(), statusWith.apply(ranges), context));
+            StatusReporter.writeWithNewField(
+                "checkedStorage",
+                health.storage().checked(),
+                checked ->
+                    statusReporter.updateStatus(
+                        schedule,
+                        new ZookeeperBackupSchedule(),
+                        statusWith.apply(ranges, checked),
+                        context)));
     statusReporter.publishEventIfChanged(schedule, previous, condition);
     statusReporter.events().publish(schedule, newGap.stream().toList());
   }
@@ -318,7 +351,7 @@ record BackupScheduleReconciler(
       return RestorableTimes.of(schedule, Optional.empty(), Optional.of(stopped));
     }
     var report =
-        OwnedPods.of(schedule, context.getSecondaryResources(Pod.class), now).active().stream()
+        logPods(schedule, context).active().stream()
             .filter(LogArchiveStatus::isReady)
             .flatMap(pod -> logReader.apply(pod).stream())
             .flatMap(line -> ArchiveCoverage.parse(line).stream())

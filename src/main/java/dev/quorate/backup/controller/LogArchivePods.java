@@ -1,7 +1,7 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
-import dev.quorate.ensemble.desired.pod.BackupPod;
+import dev.quorate.ensemble.desired.job.BackupPod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
@@ -89,10 +89,17 @@ record LogArchivePods(
       case EnsembleLookup.Result.Found(CachedEnsemble cached) ->
           reconcile(schedule, cached, ownedPods);
       case EnsembleLookup.Result.NotFound(ConditionValue condition) ->
-          Optional.of(stopAfterDeletion(schedule, ownedPods, condition));
+          Optional.of(
+              stopWithoutMembers(schedule, ownedPods)
+                  .map(warning -> condition.withMessage(condition.message() + "; " + warning))
+                  .orElse(condition));
       case EnsembleLookup.Result.NotReady(ConditionValue condition)
           when ownedPods.all().isEmpty() ->
           Optional.of(condition);
+      // The restore of a recreated ensemble waits for these pods.
+      case EnsembleLookup.Result.NotReady _ ->
+          stopWithoutMembers(schedule, ownedPods)
+              .map(warning -> ConditionValue.ofFalse(Reason.LOG_NOT_STORED, warning));
       default -> Optional.empty();
     };
   }
@@ -101,20 +108,18 @@ record LogArchivePods(
    * Deletes the pods of a deleted ensemble once no member can acknowledge a write. A running pod
    * may have the only copy of the last writes, so it stays until it reports that it has stored
    * them.
+   *
+   * @return a warning about a pod that stays for this reason
    */
-  private ConditionValue stopAfterDeletion(
-      ZookeeperBackupSchedule schedule, OwnedPods ownedPods, ConditionValue missing) {
+  private Optional<String> stopWithoutMembers(
+      ZookeeperBackupSchedule schedule, OwnedPods ownedPods) {
     var pods = ownedPods.all().stream().filter(pod -> !pod.isMarkedForDeletion()).toList();
     if (pods.isEmpty() || hasMemberPods(schedule)) {
-      return missing;
+      return Optional.empty();
     }
     var kept = pods.stream().filter(this::mayHaveUnstoredWrites).toList();
     delete(pods.stream().filter(pod -> !kept.contains(pod)));
-    if (kept.isEmpty()) {
-      return missing;
-    }
-    return ConditionValue.ofFalse(
-        missing.reason(), missing.message() + "; " + describeUnstoredWrites(kept.getFirst()));
+    return kept.stream().findFirst().map(LogArchivePods::describeUnstoredWrites);
   }
 
   private boolean mayHaveUnstoredWrites(Pod pod) {

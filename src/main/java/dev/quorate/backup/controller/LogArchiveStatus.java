@@ -33,7 +33,7 @@ record LogArchiveStatus(boolean isArchiving, Instant since, String message) {
 
   private static final Set<Reason> UNSTORED_WRITE_REASONS =
       Set.of(Reason.CLUSTER_MISSING, Reason.LOG_NOT_STORED);
-  private static final String TYPE = "LogStored";
+  static final String TYPE = "LogStored";
   private static final String TRUE = "True";
 
   /**

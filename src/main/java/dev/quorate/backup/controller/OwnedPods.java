@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ record OwnedPods(List<Pod> all, Instant now) {
    * the taint.
    */
   private static final Duration UNREACHABLE_TIMEOUT = Duration.ofMinutes(6);
+
+  /** Allows for an image pull and for attaching a volume. */
+  static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration TERMINATION_TIMEOUT = Duration.ofMinutes(1);
 
@@ -73,6 +77,15 @@ record OwnedPods(List<Pod> all, Instant now) {
 
   static boolean hasCondition(Pod pod, String type, String status) {
     return findCondition(pod, type).filter(c -> status.equals(c.getStatus())).isPresent();
+  }
+
+  OwnedPods filter(Predicate<Pod> condition) {
+    return new OwnedPods(all.stream().filter(condition).toList(), now);
+  }
+
+  /** Returns whether the pod should have started by now. */
+  boolean isLate(Pod pod) {
+    return creationTime(pod).plus(START_TIMEOUT).isBefore(now);
   }
 
   /** Returns the pods that are not abandoned. */

@@ -3,17 +3,19 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.RestoreCheckSpec;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperRestoreStatus;
-import dev.quorate.ensemble.desired.pod.RestoreCheckPod;
+import dev.quorate.ensemble.desired.job.RestoreCheckPod;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.EmptyRecord;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.runtime.metrics.BackupMeters;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +28,10 @@ import java.util.function.BooleanSupplier;
  * the data that it restored.
  */
 record RestoreCheckScheduler(
-    BackupPodLauncher pods, BooleanSupplier assignsUids, BackupMeters meters) {
+    BackupPodLauncher pods,
+    EnsembleLookup ensembles,
+    BooleanSupplier assignsUids,
+    BackupMeters meters) {
   private static final int DEFAULT_INTERVAL_MINUTES = 60;
   private static final int DEFAULT_MEMORY_MEBIBYTES = 1024;
   private static final int AGE_TOLERANCE_MINUTES = 5;
@@ -56,12 +61,12 @@ record RestoreCheckScheduler(
         Objects.requireNonNullElse(
             restore.getSpec().check(), EmptyRecord.of(RestoreCheckSpec.class));
     int interval = Objects.requireNonNullElse(check.intervalMinutes(), DEFAULT_INTERVAL_MINUTES);
-    int maxAge =
-        Objects.requireNonNullElse(check.maxAgeMinutes(), 2 * interval + AGE_TOLERANCE_MINUTES);
+
     var present = owned.all().stream().filter(pod -> !pod.isMarkedForDeletion()).toList();
     var finished =
         present.stream().filter(pod -> JobPodStatus.termination(pod).isPresent()).toList();
     var result = finished.reversed().stream().findFirst().map(RestoreCheckScheduler::readResult);
+    long maxAge = maxAgeMinutes(check, interval, result);
     var dataTime =
         result
             .map(RestoreCheckResult::dataTime)
@@ -71,6 +76,9 @@ record RestoreCheckScheduler(
                     .flatMap(Timestamps::parse));
     finished.stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
     owned.unfinished().stream().filter(owned::isOnUnreachableNode).forEach(pods::delete);
+    if (violation.isEmpty()) {
+      deleteOutdatedWaitingPods(restore, check, owned);
+    }
     boolean isDue =
         owned.unfinished().isEmpty()
             && present.stream().allMatch(pod -> isOlderThan(interval, pod, owned.now()));
@@ -87,7 +95,10 @@ record RestoreCheckScheduler(
     // After a later failure, that result must not make the check pass again.
     finished.reversed().stream().skip(failure.isPresent() ? 0 : 1).forEach(pods::delete);
     var since = dataTime.orElseGet(() -> OwnedPods.creationTime(restore));
-    boolean isTooOld = since.plus(Duration.ofMinutes(maxAge)).isBefore(owned.now());
+    // Only a result shows how old the data may be by default.
+    boolean isTooOld =
+        (result.isPresent() || check.maxAgeMinutes() != null)
+            && since.plus(Duration.ofMinutes(maxAge)).isBefore(owned.now());
     var condition =
         failure
             .or(() -> result.map(last -> evaluate(last, isTooOld, maxAge)))
@@ -109,7 +120,31 @@ record RestoreCheckScheduler(
     return new State(condition, dataTime);
   }
 
-  private static boolean isOlderThan(int minutes, Pod pod, Instant now) {
+  /** Without a log archive, the data gets older until the next backup. */
+  private static long maxAgeMinutes(
+      RestoreCheckSpec check, int interval, Optional<RestoreCheckResult> result) {
+    return check.maxAgeMinutes() != null
+        ? check.maxAgeMinutes()
+        : 2L * interval
+            + AGE_TOLERANCE_MINUTES
+            + result.map(RestoreCheckResult::backupIntervalMinutes).orElse(0L);
+  }
+
+  /** A pod may predate the ensemble or a correction of its placement, and then find no node. */
+  private void deleteOutdatedWaitingPods(
+      ZookeeperRestore restore, RestoreCheckSpec check, OwnedPods owned) {
+    owned.unfinished().stream()
+        .filter(pod -> !pod.isMarkedForDeletion() && !JobPodStatus.isRunning(pod))
+        .filter(_ -> pods.image().get().isKnown())
+        .filter(pod -> !revision(pod).equals(revision(buildPod(restore, check, owned))))
+        .forEach(pods::delete);
+  }
+
+  private static String revision(Pod pod) {
+    return OwnedObjectMetadata.annotation(pod, Labels.REVISION);
+  }
+
+  private static boolean isOlderThan(long minutes, Pod pod, Instant now) {
     return OwnedPods.creationTime(pod).plus(Duration.ofMinutes(minutes)).isBefore(now);
   }
 
@@ -117,7 +152,7 @@ record RestoreCheckScheduler(
    * Returns a failure if the pod does not start or does not finish in time, and deletes it later. A
    * slow pod keeps running as long as its result could still be recent enough.
    */
-  private Optional<ConditionValue> checkProgress(Pod pod, int interval, int maxAge, Instant now) {
+  private Optional<ConditionValue> checkProgress(Pod pod, int interval, long maxAge, Instant now) {
     boolean isRunning = JobPodStatus.isRunning(pod);
     int timeout = isRunning ? Math.max(interval, MIN_RUN_TIMEOUT_MINUTES) : START_TIMEOUT_MINUTES;
     if (!isOlderThan(timeout, pod, now)) {
@@ -149,7 +184,7 @@ record RestoreCheckScheduler(
                         + ready.message()));
   }
 
-  private static ConditionValue evaluate(RestoreCheckResult result, boolean isTooOld, int maxAge) {
+  private static ConditionValue evaluate(RestoreCheckResult result, boolean isTooOld, long maxAge) {
     if (result.dataTime() == null) {
       return ConditionValue.ofFalse(Reason.DATA_NOT_RESTORABLE, result.message());
     }
@@ -171,7 +206,10 @@ record RestoreCheckScheduler(
     return JobPodStatus.result(pod, RestoreCheckResult.class)
         .map(result ->
             new RestoreCheckResult(
-                result.dataTime(), String.valueOf(result.message()), result.hasDamagedFiles()))
+                result.dataTime(),
+                String.valueOf(result.message()),
+                result.hasDamagedFiles(),
+                result.backupIntervalMinutes()))
         .orElseGet(() -> new RestoreCheckResult(null, describeCrash(pod)));
   }
 
@@ -188,10 +226,11 @@ record RestoreCheckScheduler(
   /** Returns why the pod cannot be created. */
   private Optional<ConditionValue> createPod(
       ZookeeperRestore restore, RestoreCheckSpec check, OwnedPods owned) {
-    var imageBlocker = BackupPodLauncher.findImageBlocker(pods.image());
-    if (imageBlocker.isPresent()) {
-      return imageBlocker;
-    }
+    return BackupPodLauncher.findImageBlocker(pods.image())
+        .or(() -> pods.launch(buildPod(restore, check, owned), owned.now()));
+  }
+
+  private Pod buildPod(ZookeeperRestore restore, RestoreCheckSpec check, OwnedPods owned) {
     var source = EnsembleLookup.clusterId(restore, restore.getSpec().clusterRef());
     var parameters =
         new RestoreCheckPod.Parameters(
@@ -201,12 +240,12 @@ record RestoreCheckScheduler(
             Objects.requireNonNullElse(check.memoryMebibytes(), DEFAULT_MEMORY_MEBIBYTES),
             check.serviceAccountName(),
             assignsUids.getAsBoolean());
-    var pod =
-        RestoreCheckPod.of(
-            BackupPodLauncher.metadata(
-                restore, owned.nextFreeName(OwnedPods.name(restore) + "-check"), source.getName()),
-            parameters,
-            pods.image().get());
-    return pods.launch(pod, owned.now());
+    var name = owned.nextFreeName(OwnedPods.name(restore) + "-check");
+    var metadata = BackupPodLauncher.metadata(restore, name, source.getName());
+    var image = pods.image().get();
+    return ensembles
+        .findCached(restore, restore.getSpec().clusterRef())
+        .map(cached -> RestoreCheckPod.of(metadata, cached.ensemble(), parameters, image))
+        .orElseGet(() -> RestoreCheckPod.of(metadata, parameters, image));
   }
 }

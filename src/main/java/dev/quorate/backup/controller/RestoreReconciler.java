@@ -10,7 +10,7 @@ import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperRestoreStatus;
 import dev.quorate.backup.controller.RestoreRuns.Outcome;
 import dev.quorate.backup.controller.RestoreRuns.Run;
-import dev.quorate.ensemble.desired.pod.SubtreeRestorePod;
+import dev.quorate.ensemble.desired.job.SubtreeRestorePod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;

@@ -3,7 +3,9 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.CronSchedule;
+import dev.quorate.model.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -129,6 +131,10 @@ record ScheduledBackups(
     return latestAttempt().filter(latest -> BackupPhase.of(latest) == phase).isPresent();
   }
 
+  Optional<ZookeeperBackup> findUnfinished() {
+    return latestAttempt().filter(latest -> !BackupPhase.of(latest).isFinished());
+  }
+
   boolean hasLatestFailed() {
     return isLatest(BackupPhase.FAILED);
   }
@@ -139,6 +145,36 @@ record ScheduledBackups(
         .filter(latest -> BackupPhase.of(latest) != BackupPhase.COMPLETED)
         .flatMap(BackupConditions::findReady)
         .map(Condition::message);
+  }
+
+  /** Returns the condition of a schedule that is overdue, or whose latest backup has failed. */
+  Optional<ConditionValue> findFailure(Instant now) {
+    if (isOverdue(now)) {
+      return Optional.of(
+          ConditionValue.ofFalse(
+              Reason.BACKUP_OVERDUE,
+              "no backup has succeeded since %s%s"
+                  .formatted(
+                      lastSuccessTime(),
+                      latestFailureMessage().map(cause -> ": " + cause).orElse(""))));
+    }
+    return hasLatestFailed()
+        ? Optional.of(
+            ConditionValue.ofFalse(
+                Reason.BACKUP_FAILED,
+                "the latest backup failed, and the operator will try again: "
+                    + latestFailureMessage().orElse("no error message was reported")))
+        : Optional.empty();
+  }
+
+  ConditionValue asScheduledCondition() {
+    return ConditionValue.ofTrue(
+        Reason.BACKUPS_AS_SCHEDULED,
+        latestSuccessful()
+            .map(backup ->
+                "the latest backup is %s: %s"
+                    .formatted(OwnedPods.name(backup), readyMessage(backup)))
+            .orElse("the storage works; no backup has completed yet"));
   }
 
   /** Returns whether a backup is running or due. */

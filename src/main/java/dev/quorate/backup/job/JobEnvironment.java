@@ -6,6 +6,7 @@ import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreTask;
+import dev.quorate.model.job.StorageCheckTask;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
@@ -85,6 +86,11 @@ public record JobEnvironment(Map<String, String> variables) {
   /** Returns the task of a pod that only reads a backup. */
   public RestoreParameters restoreRequest() {
     return TaskJson.read(get(BackupEnvVar.TASK), RestoreParameters.class);
+  }
+
+  /** Returns the task of a pod that checks a storage. */
+  public StorageCheckTask storageCheckTask() {
+    return TaskJson.read(get(BackupEnvVar.TASK), StorageCheckTask.class);
   }
 
   /** Returns the task of a pod that restores a subtree. */

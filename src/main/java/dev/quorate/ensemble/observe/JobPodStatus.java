@@ -85,6 +85,11 @@ public final class JobPodStatus {
         && "Running".equals(pod.getStatus().getPhase());
   }
 
+  /** Whether the job container has exited with code 0. */
+  public static boolean hasSucceeded(Pod pod) {
+    return termination(pod).filter(termination -> termination.getExitCode() == 0).isPresent();
+  }
+
   /** Whether the job container has started and has not terminated. */
   public static boolean isRunning(Pod pod) {
     return jobContainers(pod).anyMatch(c -> c.getState().getRunning() != null);
@@ -147,7 +152,7 @@ public final class JobPodStatus {
   static RestoreTrialFacts toRestoreTrial(Pod pod) {
     return new RestoreTrialFacts(
         NullSafe.text(NullSafe.annotations(pod.getMetadata()).get(Labels.REVISION)),
-        termination(pod).filter(termination -> termination.getExitCode() == 0).isPresent(),
+        hasSucceeded(pod),
         lastFailure(pod).or(() -> waitingReason(pod).filter(_ -> !isStarting(pod))),
         jobContainers(pod).findAny().isPresent(),
         termination(pod)
@@ -161,7 +166,7 @@ public final class JobPodStatus {
    * The error of the last attempt, which is more informative than the back-off before the next
    * attempt.
    */
-  private static Optional<String> lastFailure(Pod pod) {
+  public static Optional<String> lastFailure(Pod pod) {
     return jobContainers(pod)
         .flatMap(c ->
             Stream.of(c.getState(), c.getLastState())

@@ -58,6 +58,15 @@ record FakeKubelet(KubernetesClient client) {
             .formatted(code, new ObjectMapper().writeValueAsString(message)));
   }
 
+  /** Lets the storage check of a schedule succeed. */
+  void passStorageCheck(String schedule) {
+    var name = schedule + "-storage-check";
+    Eventually.passes(() -> assertThat(pod(name)).isNotNull());
+    setPodStatus(
+        name,
+        "phase: Succeeded, containerStatuses: [{name: backup, state: {terminated: {exitCode: 0}}}]");
+  }
+
   /** Returns for each pod whether it deletes expired backups. */
   List<Boolean> retentionOfPods() {
     return client.pods().inNamespace(NAMESPACE).list().getItems().stream()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.ensemble.desired.pod.RestoreTrialPod;
+import dev.quorate.ensemble.desired.job.RestoreTrialPod;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.state.DataComparisonResult;
@@ -230,6 +230,8 @@ class LogArchivePodsTest {
       value = {
         "pod: {serviceAccountName: Backups} | spec.storage.pod.serviceAccountName",
         "pod: {labels: {zookeeper.quorate.dev/cluster: zk}} | is reserved",
+        "pod: {nodeSelector: {pool: a b}} | spec.storage.pod.nodeSelector.pool",
+        "pod: {tolerations: [{effect: Never}]} | spec.storage.pod.tolerations",
         "pod: {labels: {team: a b}} | spec.storage.pod.labels.team",
         "pod: {annotations: {a b: c}} | spec.storage.pod.annotations"
       })

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperRestoreStatus;
+import dev.quorate.ensemble.lookup.EnsembleCache;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.RestoreCheckResult;
@@ -11,6 +13,8 @@ import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.write.ObjectWriter;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
@@ -38,6 +42,7 @@ class RestoreCheckSchedulerTest {
 
   private KubernetesMockServer server;
   private KubernetesClient client;
+  private final EnsembleCache ensembles = new EnsembleCache();
   private final BackupMeters meters = new BackupMeters();
   private final Map<String, Pod> pods = new TreeMap<>();
   private final ZookeeperRestore restore =
@@ -60,7 +65,8 @@ class RestoreCheckSchedulerTest {
             () -> new JobImage("quorate:1", List.of()),
             _ -> Optional.empty());
     var state =
-        new RestoreCheckScheduler(launcher, () -> false, meters)
+        new RestoreCheckScheduler(
+                launcher, new EnsembleLookup(ensembles, client, "quorate"), () -> false, meters)
             .reconcile(restore, OwnedPods.of(restore, pods.values(), now), Optional.empty());
     var conditions =
         BackupConditions.ofBackup(new StatusConditions(null, 1, now), state.condition());
@@ -138,14 +144,36 @@ class RestoreCheckSchedulerTest {
   @Test
   void damagedFileFailsTheCheckAlthoughTheNewestDataIsIntact() {
     reconcileAt(0);
-    finish("drill-check", new RestoreCheckResult(START, "file old.json is corrupt", true));
+    finish("drill-check", new RestoreCheckResult(START, "file old.json is corrupt", true, null));
 
     assertThat(reconcileAt(1)).startsWith("DataNotRestorable").contains("old.json");
     assertThat(restore.getStatus().dataTime()).isEqualTo(START.toString());
   }
 
   @Test
-  void dataOfANightlyBackupNamesTheFieldThatAllowsItsAge() {
+  void dataMayBeAsOldAsTheIntervalOfTheBackupsByDefault() {
+    reconcileAt(0);
+    var taken = START.minus(Duration.ofHours(26));
+    finish("drill-check", new RestoreCheckResult(taken, "loaded", false, 1440L));
+
+    assertThat(reconcileAt(5)).startsWith("DataRestorable");
+    assertThat(reconcileAt(6)).startsWith("DataNotRestorable").contains("1565 minutes ago");
+  }
+
+  /** The operator may not know the ensemble yet when it has just started. */
+  @Test
+  void waitingPodIsReplacedByOneWithThePlacementOfTheEnsemble() {
+    reconcileAt(0);
+    var ensemble = Ensembles.of(3).pod(pod -> pod.nodeSelector("pool", "large")).build();
+    EnsembleCacheFixture.reconcile(ensembles, ensemble, ObservedStates.healthy(3));
+    reconcileAt(1);
+    reconcileAt(2);
+
+    assertThat(pods.get("drill-check").getSpec().getNodeSelector()).containsKey("pool");
+  }
+
+  @Test
+  void oldDataOfAnArchiveNamesTheFieldThatAllowsItsAge() {
     reconcileAt(0);
     finish("drill-check", new RestoreCheckResult(START.minus(Duration.ofHours(11)), "loaded"));
 

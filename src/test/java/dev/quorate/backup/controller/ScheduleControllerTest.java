@@ -92,6 +92,7 @@ class ScheduleControllerTest extends BackupControllersTestBase {
     EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
     create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
     kubelet.awaitPod("nightly-log");
+    kubelet.passStorageCheck("nightly");
   }
 
   private Optional<String> continuity() {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * TLS port of an adopted ensemble.
  */
 public final class AuthTemplate {
-  static final String CREDENTIALS_PATH = "/quorate/credentials";
+  public static final String CREDENTIALS_PATH = "/quorate/credentials";
   private static final String CREDENTIALS_VOLUME = "quorate-credentials";
   private static final String USERS_PATH = "/quorate/sasl-users";
   private static final String USERS_VOLUME = "quorate-sasl-users";
@@ -38,7 +38,7 @@ public final class AuthTemplate {
         || topology.security().has(Security.Flag.KEEPS_CLIENT_CAS);
   }
 
-  static boolean usesPreviousCredentials(Topology topology) {
+  public static boolean usesPreviousCredentials(Topology topology) {
     return topology.auth().trustsPreviousCa() || topology.auth().acceptsPreviousLogin();
   }
 
@@ -105,11 +105,11 @@ public final class AuthTemplate {
         : Optional.empty();
   }
 
-  static Volume credentialsVolume(ResourceNames resourceNames) {
+  public static Volume credentialsVolume(ResourceNames resourceNames) {
     return PodParts.secretVolume(CREDENTIALS_VOLUME, resourceNames.credentialsSecret(), List.of());
   }
 
-  static VolumeMount credentialsMount() {
+  public static VolumeMount credentialsMount() {
     return PodParts.mount(CREDENTIALS_VOLUME, CREDENTIALS_PATH);
   }
 }

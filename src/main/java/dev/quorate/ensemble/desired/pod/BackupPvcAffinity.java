@@ -2,8 +2,6 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.Labels;
-import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
  * known that the volume cannot be attached to a second node.
  */
 public final class BackupPvcAffinity {
-  static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
+  public static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
 
   private static final int MAX_LABEL_LENGTH = 63;
 
@@ -45,19 +43,25 @@ public final class BackupPvcAffinity {
   }
 
   /**
-   * Returns the preferred affinity.
+   * Labels a pod as a user of the PVC, and makes it prefer the node of the other users.
    *
-   * @param memberPod the name of a member's pod that may also have the PVC mounted
+   * @param memberPods the names of member pods that may also have the PVC mounted
    */
-  static Affinity of(String pvcName, Optional<String> memberPod) {
+  public static PodBuilder withPreferredAffinity(
+      PodBuilder pod, String pvcName, List<String> memberPods) {
     List<WeightedPodAffinityTerm> terms = new ArrayList<>();
     terms.add(weightedByNode(label(pvcName)));
-    memberPod.ifPresent(name -> terms.add(weightedByNode(Map.of(Labels.POD_NAME, name))));
-    return new AffinityBuilder()
+    memberPods.forEach(name -> terms.add(weightedByNode(Map.of(Labels.POD_NAME, name))));
+    return pod.editMetadata()
+        .addToLabels(label(pvcName))
+        .endMetadata()
+        .editSpec()
+        .editOrNewAffinity()
         .withNewPodAffinity()
         .withPreferredDuringSchedulingIgnoredDuringExecution(terms)
         .endPodAffinity()
-        .build();
+        .endAffinity()
+        .endSpec();
   }
 
   /**
@@ -83,7 +87,7 @@ public final class BackupPvcAffinity {
   }
 
   /** Returns a term that selects pods with these labels within a topology domain. */
-  static PodAffinityTerm term(Map<String, String> labels, String topologyKey) {
+  public static PodAffinityTerm term(Map<String, String> labels, String topologyKey) {
     return new PodAffinityTermBuilder()
         .withTopologyKey(topologyKey)
         .withNewLabelSelector()

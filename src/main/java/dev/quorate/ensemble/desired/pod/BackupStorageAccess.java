@@ -49,7 +49,7 @@ public final class BackupStorageAccess {
   }
 
   /** Returns the location of the backups as seen from inside the container. */
-  static StorageLocation location(BackupStorage storage) {
+  public static StorageLocation location(BackupStorage storage) {
     return switch (storage.type()) {
       case BackupStorageType.Pvc _ -> StorageLocation.onPvc(storage.path(), MOUNT_PATH);
       case BackupStorageType.S3 s3 ->
@@ -58,7 +58,7 @@ public final class BackupStorageAccess {
   }
 
   /** Returns the variables with the task and with the values from Secrets. */
-  static List<EnvVar> environment(Record task, BackupStorage storage) {
+  public static List<EnvVar> environment(Record task, BackupStorage storage) {
     var env = new ArrayList<EnvVar>();
     env.add(envVar(BackupEnvVar.TASK, TaskJson.write(task)));
     s3SecretName(storage)
@@ -123,7 +123,7 @@ public final class BackupStorageAccess {
   }
 
   /** Also mounts the encryption key as a file, so that a long-running pod sees a rotated key. */
-  static PodBuilder withKeyAsFile(PodBuilder pod, String secret) {
+  public static PodBuilder withKeyAsFile(PodBuilder pod, String secret) {
     var keys = List.of(BackupStorage.ENCRYPTION_KEY_ENTRY);
     return pod.editSpec()
         .addToVolumes(PodParts.optionalSecretVolume(KEY_VOLUME, secret, keys))

@@ -1,14 +1,11 @@
 package dev.quorate.ensemble.desired.pod;
 
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.HostAliasBuilder;
 import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodDNSConfigBuilder;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.SortedMap;
@@ -43,12 +40,6 @@ final class HostAliasesTemplate {
         .withDnsConfig(shortDnsTimeout())
         .endSpec()
         .build();
-  }
-
-  /** Lets the pod of a job resolve the names of the members as they do. */
-  static PodSpec applyTo(PodSpec spec, Ensemble ensemble, Topology topology) {
-    var template = new PodTemplateSpecBuilder().withSpec(spec).build();
-    return applyTo(template, ensemble.names(), topology.addresses()).getSpec();
   }
 
   private static HostAlias alias(String address, String host) {

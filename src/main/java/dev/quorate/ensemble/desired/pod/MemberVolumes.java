@@ -103,7 +103,7 @@ public final class MemberVolumes {
     return mount;
   }
 
-  static Volume emptyDir(MemberMount memberMount) {
+  public static Volume emptyDir(MemberMount memberMount) {
     return new VolumeBuilder()
         .withName(memberMount.volume())
         .withNewEmptyDir()

@@ -27,7 +27,7 @@ import java.util.Optional;
  * container that fills the first member's volume as if it were the only member of an ensemble. The
  * other members then copy the data from that member.
  */
-final class RestoreTemplate {
+public final class RestoreTemplate {
   private RestoreTemplate() {}
 
   /**
@@ -47,7 +47,8 @@ final class RestoreTemplate {
         ensemble.names().serverLine(ensemble.voterIds().first(), Role.VOTER, topology.servers());
     return new PodTemplateSpecBuilder(template)
         .withMetadata(
-            JobPod.withMetadataOf(restoreSource.storage().identity(), template.getMetadata()))
+            BackupProgram.withMetadataOf(
+                restoreSource.storage().identity(), template.getMetadata()))
         .editSpec()
         .addToInitContainers(restoreContainer(ensemble, firstMember, restoreSource, history))
         .addAllToVolumes(BackupStorageAccess.volumes(restoreSource.storage()))
@@ -81,7 +82,8 @@ final class RestoreTemplate {
   }
 
   /** Returns which data to restore, and the limits of the members that must load it. */
-  static RestoreParameters restoreParameters(Ensemble ensemble, RestoreSource restoreSource) {
+  public static RestoreParameters restoreParameters(
+      Ensemble ensemble, RestoreSource restoreSource) {
     return new RestoreParameters(
         BackupStorageAccess.location(restoreSource.storage()),
         restoreSource.backup().orElse(null),
@@ -104,7 +106,7 @@ final class RestoreTemplate {
             (hasLog ? MemberMount.DATALOG : MemberMount.DATA).path(),
             MemberMount.MEMBERSHIP.path(),
             history.orElse(null));
-    return new ContainerBuilder(JobPod.container(restoreSource.image(), "restore"))
+    return new ContainerBuilder(BackupProgram.container(restoreSource.image(), "restore"))
         .withName(ResourceKeys.RESTORE_CONTAINER)
         .withEnv(BackupStorageAccess.environment(task, restoreSource.storage()))
         .withResources(ensemble.pod().resources())

@@ -20,9 +20,9 @@ import java.util.List;
  * Extends the members' pod template while TLS is enabled, with the certificate volume and the TLS
  * client port.
  */
-final class TlsTemplate {
+public final class TlsTemplate {
   private static final String VOLUME = "quorate-tls";
-  static final String MOUNT_PATH = "/quorate/tls";
+  public static final String MOUNT_PATH = "/quorate/tls";
 
   /** No member mounts the operator's private key or a CA key. */
   private static final List<String> MOUNTED_KEYS =
@@ -65,7 +65,7 @@ final class TlsTemplate {
         .build();
   }
 
-  static VolumeMount mount() {
+  public static VolumeMount mount() {
     return PodParts.mount(VOLUME, MOUNT_PATH);
   }
 
@@ -74,7 +74,7 @@ final class TlsTemplate {
    *
    * @param serverCertificate whether members present a separate certificate to clients
    */
-  static Volume volume(ResourceNames resourceNames, boolean serverCertificate) {
+  public static Volume volume(ResourceNames resourceNames, boolean serverCertificate) {
     var keys = new ArrayList<>(MOUNTED_KEYS);
     if (serverCertificate) {
       keys.add(ResourceKeys.SERVER_PEM);

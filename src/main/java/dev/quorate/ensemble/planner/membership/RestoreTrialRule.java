@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
-import dev.quorate.ensemble.desired.pod.RestoreTrialPod;
+import dev.quorate.ensemble.desired.job.RestoreTrialPod;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;

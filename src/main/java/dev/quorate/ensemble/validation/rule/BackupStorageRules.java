@@ -11,6 +11,7 @@ import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Timestamps;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -53,6 +54,12 @@ public final class BackupStorageRules {
       report.warn(
           "spec.restoreFrom.storage.pod.serviceAccountName",
           "is ignored, because a member loads the backup; give the members' ServiceAccount read access to the storage, or set s3.secretName");
+    }
+    if (spec != null
+        && !toIdentity(spec.pod()).placement().equals(BackupStorage.Placement.INHERITED)) {
+      report.warn(
+          "spec.restoreFrom.storage.pod",
+          "its nodeSelector, nodeAffinity and tolerations are ignored, because a member loads the backup; the members' nodes need access to the storage");
     }
   }
 
@@ -100,6 +107,12 @@ public final class BackupStorageRules {
       stripped(spec.pod().serviceAccountName())
           .ifPresent(name -> checkObjectName(field + ".pod.serviceAccountName", name, report));
       MetadataRules.check(field + ".pod", spec.pod().labels(), spec.pod().annotations(), report);
+      MetadataRules.checkNodeSelector(
+          field + ".pod.nodeSelector",
+          SpecValues.sortedMapOrEmpty(spec.pod().nodeSelector()),
+          report);
+      PodRules.checkTolerationEffects(
+          field + ".pod", SpecValues.orDefault(spec.pod().tolerations(), List.of()), report);
     }
   }
 
@@ -135,7 +148,11 @@ public final class BackupStorageRules {
         : new BackupStorage.PodIdentity(
             stripped(spec.serviceAccountName()),
             SpecValues.sortedMapOrEmpty(spec.labels()),
-            SpecValues.sortedMapOrEmpty(spec.annotations()));
+            SpecValues.sortedMapOrEmpty(spec.annotations()),
+            new BackupStorage.Placement(
+                Optional.ofNullable(spec.nodeSelector()),
+                Optional.ofNullable(spec.nodeAffinity()),
+                Optional.ofNullable(spec.tolerations())));
   }
 
   private static BackupStorageType toType(BackupStorageSpec spec) {

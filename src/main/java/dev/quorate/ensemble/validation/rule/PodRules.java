@@ -4,7 +4,9 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
+import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,15 +25,19 @@ public final class PodRules {
   private PodRules() {}
 
   public static void checkTolerationEffects(ValidationInput input, ValidationReport report) {
-    input.forEachPod((field, pod) ->
-        pod.tolerations().stream()
-            .map(t -> t.getEffect())
-            .filter(effect -> effect != null && !TAINT_EFFECTS.contains(effect))
-            .forEach(effect ->
-                report.reject(
-                    field + ".tolerations",
-                    MessageValues.quote(effect) + " is not a valid taint effect",
-                    "use NoSchedule, PreferNoSchedule or NoExecute, or omit effect to match all effects")));
+    input.forEachPod((field, pod) -> checkTolerationEffects(field, pod.tolerations(), report));
+  }
+
+  static void checkTolerationEffects(
+      String section, List<Toleration> tolerations, ValidationReport report) {
+    tolerations.stream()
+        .map(Toleration::getEffect)
+        .filter(effect -> effect != null && !TAINT_EFFECTS.contains(effect))
+        .forEach(effect ->
+            report.reject(
+                section + ".tolerations",
+                MessageValues.quote(effect) + " is not a valid taint effect",
+                "use NoSchedule, PreferNoSchedule or NoExecute, or omit effect to match all effects"));
   }
 
   public static void checkListSizes(ValidationInput input, ValidationReport report) {

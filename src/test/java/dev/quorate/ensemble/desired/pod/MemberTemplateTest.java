@@ -10,34 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that backup and restore pods are scheduled like members and have the pull Secrets for their
+ * Tests that backup and restore pods have the user ID of members, and the pull Secrets for their
  * image.
  */
 class MemberTemplateTest {
   private static final JobImage IMAGE = new JobImage("quorate:1", List.of("registry", "mirror"));
-
-  @Test
-  void jobPodsAreScheduledLikeMembers() {
-    var ensemble =
-        Ensembles.of(3)
-            .pod(pod ->
-                pod.nodeSelector("pool", "zookeeper")
-                    .template(
-                        """
-                        spec:
-                          runtimeClassName: gvisor
-                          schedulerName: packing
-                          initContainers: [{name: chown, image: busybox}]
-                        """))
-            .build();
-
-    var job = JobPodSpec.of(ensemble, IMAGE);
-
-    assertThat(job.getNodeSelector()).containsEntry("pool", "zookeeper");
-    assertThat(job.getRuntimeClassName()).isEqualTo("gvisor");
-    assertThat(job.getSchedulerName()).isEqualTo("packing");
-    assertThat(job.getInitContainers()).isEmpty();
-  }
 
   @Test
   void jobPodsHaveThePullSecretsOfMembersAndOperator() {

@@ -1,6 +1,9 @@
-package dev.quorate.ensemble.desired.pod;
+package dev.quorate.ensemble.desired.job;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
+import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
+import dev.quorate.ensemble.desired.pod.JobPodSpec;
+import dev.quorate.ensemble.desired.pod.RestoreTemplate;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
@@ -48,9 +51,9 @@ public final class RestoreTrialPod {
         BackupStorageAccess.volumes(restoreSource.storage()));
   }
 
-  /** The trial proves nothing unless it has the ServiceAccount of the member. */
+  /** The trial proves nothing unless it has the ServiceAccount and the nodes of the member. */
   private static BackupStorage.PodIdentity identity(RestoreSource restoreSource) {
-    return restoreSource.storage().identity().withoutServiceAccount();
+    return restoreSource.storage().identity().onlyMetadata();
   }
 
   private static Container container(Ensemble ensemble, RestoreSource restoreSource) {

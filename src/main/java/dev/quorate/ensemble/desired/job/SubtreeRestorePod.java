@@ -1,7 +1,9 @@
-package dev.quorate.ensemble.desired.pod;
+package dev.quorate.ensemble.desired.job;
 
 import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.desired.object.PodParts;
+import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
+import dev.quorate.ensemble.desired.pod.JobPodSpec;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
@@ -84,7 +86,7 @@ public final class SubtreeRestorePod {
             .withResources(ensemble.pod().resources())
             .addAllToVolumeMounts(mounts)
             .build();
-    var spec = HostAliasesTemplate.applyTo(JobPodSpec.of(ensemble, image), ensemble, topology);
+    var spec = JobPodSpec.of(ensemble, topology, image);
     return JobPod.runOnce(
         JobPod.standalonePod(container, metadata, spec, volumes, storage.identity()),
         DEADLINE_SECONDS);

@@ -1,7 +1,14 @@
-package dev.quorate.ensemble.desired.pod;
+package dev.quorate.ensemble.desired.job;
 
 import dev.quorate.ensemble.desired.config.BackupObserverConfig;
 import dev.quorate.ensemble.desired.object.Fingerprint;
+import dev.quorate.ensemble.desired.pod.AuthTemplate;
+import dev.quorate.ensemble.desired.pod.BackupProgram;
+import dev.quorate.ensemble.desired.pod.BackupPvcAffinity;
+import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
+import dev.quorate.ensemble.desired.pod.JobPodSpec;
+import dev.quorate.ensemble.desired.pod.MemberVolumes;
+import dev.quorate.ensemble.desired.pod.TlsTemplate;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
@@ -17,19 +24,14 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,22 +130,25 @@ public final class BackupPod {
             .editSpec()
             .withRestartPolicy("Always")
             .withTerminationGracePeriodSeconds(FINAL_UPLOAD_SECONDS)
-            .editFirstContainer()
-            .withReadinessProbe(archiverReadinessProbe())
-            .endContainer()
             .endSpec()
             .build();
+    var container = JobProbes.forLogArchiver(pod.getSpec().getContainers().getFirst());
+    var identity = parameters.storage().identity();
+    // The first part covers what is archived and where.
+    var task = TaskJson.write(task(ensemble, topology, parameters).withoutVolatileFields());
+    var revision =
+        Fingerprint.of(List.of(task, pod.getSpec().getVolumes()))
+            + "-"
+            + JobPod.revision(container, JobPodSpec.of(ensemble, image), identity);
     return new PodBuilder(pod)
         .editMetadata()
-        .addToAnnotations(
-            Labels.REVISION,
-            revision(
-                task(ensemble, topology, parameters),
-                pod.getSpec(),
-                parameters.storage().identity()))
+        .addToAnnotations(Labels.REVISION, revision)
         .addToLabels(Labels.LOG_OF, parameters.name())
-        .addToAnnotations(SAFE_TO_EVICT, "true")
+        .addToAnnotations(SAFE_TO_EVICT, identity.annotations().getOrDefault(SAFE_TO_EVICT, "true"))
         .endMetadata()
+        .editSpec()
+        .withContainers(container)
+        .endSpec()
         .build();
   }
 
@@ -154,7 +159,8 @@ public final class BackupPod {
     var others = Map.of(Labels.LOG_OF, archiver.getMetadata().getLabels().get(Labels.LOG_OF));
     return new PodBuilder(archiver)
         .editSpec()
-        .withNewAffinity()
+        .editOrNewAffinity()
+        .withPodAffinity(null)
         .withNewPodAntiAffinity()
         .withPreferredDuringSchedulingIgnoredDuringExecution(
             new WeightedPodAffinityTerm(
@@ -165,35 +171,6 @@ public final class BackupPod {
         .endAffinity()
         .endSpec()
         .build();
-  }
-
-  /** The pod is ready while all transactions are archived, with a tolerance of about one minute. */
-  private static Probe archiverReadinessProbe() {
-    return new ProbeBuilder()
-        .withNewHttpGet()
-        .withPath("/readyz")
-        .withPort(new IntOrString(ResourceKeys.LOG_ARCHIVER_PORT))
-        .endHttpGet()
-        .withPeriodSeconds(10)
-        .withTimeoutSeconds(5)
-        .withFailureThreshold(6)
-        .build();
-  }
-
-  /**
-   * The first part of the revision covers what is archived and where. The second part covers the
-   * image, the command, the identity, the resources and the eligible nodes.
-   */
-  private static String revision(
-      BackupTask task, PodSpec spec, BackupStorage.PodIdentity identity) {
-    var container = spec.getContainers().getFirst();
-    return Fingerprint.of(List.of(TaskJson.write(task.withoutVolatileFields()), spec.getVolumes()))
-        + "-"
-        + JobPod.fingerprint(
-            identity,
-            container.getImage(),
-            container.getCommand(),
-            Arrays.asList(container.getResources(), spec.getNodeSelector(), spec.getTolerations()));
   }
 
   private static PodBuilder pod(
@@ -208,17 +185,13 @@ public final class BackupPod {
         JobPod.standalonePod(
             container(ensemble, topology, parameters, program),
             metadata,
-            HostAliasesTemplate.applyTo(
-                JobPodSpec.of(ensemble, program.image()), ensemble, topology),
+            JobPodSpec.of(ensemble, topology, program.image()),
             volumes,
             parameters.storage().identity());
     return findMemberUsingPvc(ensemble, parameters.storage())
         .map(name ->
-            pod.editSpec()
-                .withAffinity(
-                    BackupPvcAffinity.of(
-                        parameters.storage().pvcName().orElseThrow(), Optional.of(name)))
-                .endSpec())
+            BackupPvcAffinity.withPreferredAffinity(
+                pod, parameters.storage().pvcName().orElseThrow(), List.of(name)))
         .orElse(pod);
   }
 
@@ -242,7 +215,7 @@ public final class BackupPod {
     if (AuthTemplate.usesPreviousCredentials(topology)) {
       mounts.add(AuthTemplate.credentialsMount());
     }
-    return new ContainerBuilder(JobPod.container(program.image(), program.task()))
+    return new ContainerBuilder(BackupProgram.container(program.image(), program.task()))
         .withName(ResourceKeys.BACKUP_CONTAINER)
         .withEnv(environment(ensemble, topology, parameters))
         .withResources(ensemble.pod().resources())
