@@ -147,10 +147,10 @@
   kind: METADATA
   entries:
     - name: revision
-      object: pod, template; also restore trial and log archive pods
+      object: pod, template; also restore trial, check and log archive pods
       meaning: The hash of the configuration and pod template.
-      writers: [RevisionedPodTemplate, RestoreTrialPod, BackupPod]
-      readers: [PodReader, JobPodStatus, LogArchivePods]
+      writers: [RevisionedPodTemplate, RestoreTrialPod, BackupPod, RestoreCheckPod, StorageCheckPod]
+      readers: [PodReader, JobPodStatus, LogArchivePods, RestoreCheckScheduler, StorageChecker]
       ifLost: >-
         The pod counts as outdated, and is replaced. In an adopted ensemble, it also counts as a server from before the
         adoption.
@@ -501,8 +501,16 @@
       object: log archive pods
       meaning: The schedule.
       writers: [BackupPod]
-      readers: [Kubernetes]
-      ifLost: The scheduler no longer keeps the next archive pod away from this one.
+      readers: [Kubernetes, ClusterObjectReader]
+      ifLost: >-
+        The scheduler no longer keeps the next archive pod away from this one, and the restore of a recreated ensemble does not
+        wait for it.
+    - name: checked-storage
+      object: annotation of a storage check pod; copied to the schedule's `status.checkedStorage` after a success
+      meaning: The fingerprint of the storage.
+      writers: [StorageChecker]
+      readers: [StorageChecker]
+      ifLost: The pod is replaced. Without the status, the storage is checked again unless it has a completed backup.
 
 - title: Adoption, migration and pravega's resource
   kind: METADATA

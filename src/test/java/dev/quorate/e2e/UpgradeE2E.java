@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,24 @@ class UpgradeE2E {
   /** {@code -Dquorate.manifest=target/release/install.yaml} upgrades to a release. */
   private static final Path CURRENT_MANIFEST =
       Path.of(System.getProperty("quorate.manifest", "deploy/install.yaml"));
+
+  private static final String SCHEDULES =
+      """
+      apiVersion: zookeeper.quorate.dev/v1beta1
+      kind: ZookeeperBackupSchedule
+      metadata: {name: log}
+      spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: %1$s}
+      ---
+      apiVersion: zookeeper.quorate.dev/v1beta1
+      kind: ZookeeperBackupSchedule
+      metadata: {name: nightly}
+      spec: {clusterRef: {name: zk}, schedule: "@yearly", storage: %2$s}
+      ---
+      apiVersion: zookeeper.quorate.dev/v1beta1
+      kind: ZookeeperBackup
+      metadata: {name: first}
+      spec: {clusterRef: {name: zk}, storage: %2$s}
+      """;
 
   /** Returns each earlier release with every kind of ensemble that it supports. */
   static List<Arguments> releases() throws IOException {
@@ -102,6 +121,48 @@ class UpgradeE2E {
       assertThat(deletions.othersReady())
           .as("other ready pods at each deletion")
           .isEqualTo(Collections.nCopies(MEMBERS, MEMBERS - 1L));
+    }
+  }
+
+  /** One schedule has only an archive as its evidence, and the other only a completed backup. */
+  @Test
+  void workingSchedulesStayReadyAndTheArchiveHasNoGap(@TempDir Path folder) throws Exception {
+    var earlier = Path.of("target", "released-images", "a7a6ac8b.yaml");
+    assumeTrue(Files.exists(earlier), "needs dev/install/released-images a7a6ac8b");
+    try (var env = TestEnvironment.withOperatorFrom(earlier, NAMESPACE);
+        var bucket = new TestBucket(env, folder)) {
+      var cluster = env.cluster();
+      env.zk().apply(TestEnvironment.threeMemberManifest());
+      env.zk().awaitReady();
+      var storage = bucket.storageSpec();
+      env.zk().apply(SCHEDULES.formatted(storage, storage.replace("prod/zk", "prod/nightly")));
+      cluster.kubectlIn(
+          NAMESPACE, "wait", "--for=condition=LogStored", "--timeout=5m", "zkschedule/log");
+      cluster.kubectlIn(
+          NAMESPACE,
+          "wait",
+          "--for=condition=Ready",
+          "--timeout=5m",
+          "zkschedule,zkbackup",
+          "--all");
+      var readyTimes =
+          "-o=jsonpath={.items[*].status.conditions[?(@.type=='Ready')].lastTransitionTime}";
+      var readySince = cluster.kubectlIn(NAMESPACE, "get", "zkschedule", readyTimes);
+
+      try (var _ = ClientLoad.start(env.zk()::addresses)) {
+        env.operator().upgrade(CURRENT_MANIFEST);
+        cluster.kubectlIn(NAMESPACE, "wait", "--for=delete", "--timeout=5m", "pod/log-log");
+        cluster.await(
+            NAMESPACE,
+            () ->
+                assertThat(cluster.kubectlIn(NAMESPACE, "logs", "log-log-r2"))
+                    .contains("restorable times"));
+      }
+
+      cluster.kubectlIn(NAMESPACE, "wait", "--for=condition=LogContinuous", "zkschedule/log");
+      assertThat(bucket.backups()).as("a gap is followed by a second base backup").hasSize(1);
+      assertThat(cluster.kubectlIn(NAMESPACE, "get", "zkschedule", readyTimes))
+          .isEqualTo(readySince);
     }
   }
 

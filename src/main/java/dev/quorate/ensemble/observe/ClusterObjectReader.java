@@ -1,5 +1,8 @@
 package dev.quorate.ensemble.observe;
 
+import dev.quorate.api.RestoreSpec;
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceNames;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -59,8 +63,33 @@ public record ClusterObjectReader(ExecutorService executor) {
         withMissingObjects(
             readCached(resourceNames, context), resourceNames, request, context.getClient());
     return all.get(StatefulSet.class, resourceNames.votersStatefulSet()).isEmpty()
-        ? all.withAliasUsers(otherPodsByHostAlias(resourceNames, context))
+        ? all.withObjects(listLogPods(resourceNames, context))
+            .withAliasUsers(otherPodsByHostAlias(resourceNames, context))
         : withUncachedPods(all, resourceNames, context.getClient());
+  }
+
+  /** Only a point-in-time recovery waits for the log pods of a deleted ensemble. */
+  private static List<Pod> listLogPods(ResourceNames resourceNames, Context<?> context) {
+    boolean replaysLog =
+        context.getPrimaryResource() instanceof ZookeeperCluster cluster
+            && Optional.ofNullable(cluster.getSpec())
+                .map(ZookeeperClusterSpec::restoreFrom)
+                .map(RestoreSpec::until)
+                .isPresent();
+    if (!replaysLog) {
+      return List.of();
+    }
+    return context
+        .getClient()
+        .pods()
+        .inNamespace(resourceNames.namespace())
+        .withLabel(Labels.BACKUP_OF, resourceNames.cluster())
+        .withLabel(Labels.LOG_OF)
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> !isInTerminalPhase(pod))
+        .toList();
   }
 
   /**

@@ -138,6 +138,8 @@ public final class LiveObjects {
       case PodDisruptionBudget pdb when blocksEvictions(pdb) ->
           Set.of(LiveObject.Flag.BLOCKS_EVICTIONS);
       case StatefulSet set -> statefulSetFlags(set);
+      case Pod pod when NullSafe.labels(pod.getMetadata()).containsKey(Labels.LOG_OF) ->
+          Set.of(LiveObject.Flag.ARCHIVES_LOG);
       default -> Set.of();
     };
   }

@@ -25,6 +25,7 @@ import dev.quorate.ensemble.planner.auth.SaslClientCheck;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.AddressDriftRule;
 import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
+import dev.quorate.ensemble.planner.membership.KeptLogPodCheck;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RemoveMemberRule;
@@ -123,6 +124,11 @@ final class DecisionOrder {
           new Named<>(
               "StaleAddressCheck",
               input -> StaleAddressCheck.findBlockers(input.ensemble(), input.state())),
+          new Named<>(
+              "KeptLogPodCheck",
+              input ->
+                  KeptLogPodCheck.findBlockers(
+                      input.ensemble(), input.state(), input.formationState().isFormed())),
           new Named<>("DecisionOrder.changedVolumeLayout", DecisionOrder::changedVolumeLayout),
           // Exempt: repairs while the removal of SASL waits for clients (RepairsOnly).
           // Last, because those repairs rely on all the other preconditions.

@@ -44,7 +44,9 @@ public record LiveObject(
     /** A StatefulSet has the PVC retention policy {@code whenScaled: Delete}. */
     DELETES_CLAIMS_WHEN_SCALED,
     /** A StatefulSet has {@code ordinals.start} above 0. */
-    SKIPS_ORDINALS
+    SKIPS_ORDINALS,
+    /** A pod archives the transaction log of an ensemble with this name. */
+    ARCHIVES_LOG
   }
 
   public boolean has(Flag flag) {

@@ -8,6 +8,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.desired.RestoreFromAnnotation;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.planner.PlannerFixture;
+import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.Ensemble;
@@ -19,6 +20,7 @@ import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -55,6 +57,27 @@ class RestoreOnOldVolumesTest {
 
   private static ObservedStates withPvcsOf(Ensemble earlier, int... members) {
     return withPvcsOf(earlier, ObservedStates.justCreated(3), members);
+  }
+
+  @Test
+  void onlyARestoreThatReplaysTheLogWaitsForTheLogPodOfADeletedEnsemble() {
+    var logPod =
+        new LiveObjectBuilder("Pod", "nightly-log")
+            .managed(false)
+            .flags(Set.of(LiveObject.Flag.ARCHIVES_LOG));
+    var states = ObservedStates.justCreated(3).object(logPod.build());
+    var nightly = backup("nightly");
+    var latest =
+        new RestoreSource(
+            nightly.image(),
+            nightly.backup(),
+            Optional.of(RestoreSource.LATEST),
+            nightly.storage());
+
+    assertThat(status(Ensembles.of(3).restore(latest).build(), states).blocked())
+        .anyMatch(blocked -> blocked.message().contains("waits until pod nightly-log"));
+    assertThat(status(DESIRED, states).blocked())
+        .noneMatch(blocked -> blocked.message().contains("nightly-log"));
   }
 
   private static ZookeeperClusterStatus status(Ensemble ensemble, ObservedStates states) {

@@ -1,0 +1,36 @@
+package dev.quorate.ensemble.planner.membership;
+
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.state.LiveObject;
+import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Reason;
+import dev.quorate.model.RestoreSource;
+import dev.quorate.model.ShellLine;
+import java.util.List;
+
+/**
+ * Delays the point-in-time recovery of a recreated ensemble while the log pod of the deleted one
+ * runs. That pod may have writes that are not in the archive yet, which the restore would lack.
+ */
+public final class KeptLogPodCheck {
+  private KeptLogPodCheck() {}
+
+  /** Returns one blocker for each such pod. They are observed only before members are created. */
+  public static List<Blocker> findBlockers(
+      Ensemble ensemble, ObservedState state, boolean isFormed) {
+    if (isFormed || ensemble.requests().restore().flatMap(RestoreSource::until).isEmpty()) {
+      return List.of();
+    }
+    var namespace = ensemble.names().namespace();
+    return state.objects().stream()
+        .filter(object -> object.has(LiveObject.Flag.ARCHIVES_LOG))
+        .map(LiveObject::name)
+        .map(pod ->
+            Blocker.of(
+                Reason.RESTORE_PENDING,
+                "the restore waits until pod %s has stored the last writes of the deleted ensemble; to check for upload errors, run %s. To restore without those writes, delete that pod"
+                    .formatted(pod, ShellLine.format("kubectl logs %s -n %s", pod, namespace))))
+        .toList();
+  }
+}
