@@ -8,7 +8,7 @@
 #   ready       what its status contains when its spec is in effect; the default is Ready=True
 #   edits       each is made and reverted in a running ensemble, and in every State if it restarts no member
 #   deletions   objects that are deleted in every State. The operator notices an "unwatched" one only in a periodic reconciliation,
-#               and need not name it while the ensemble is paused
+#               and need not name it while the ensemble is paused. A pod may stay away while the status has one of the texts in "waits"
 #   dependsOn   {set, says}: an edit of the ensemble that the resource needs, and what it reports while that edit is held back
 #
 # An edit has:
@@ -382,3 +382,82 @@
   ensemble: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {principal: zookeeper/zk@EXAMPLE.COM, secretName: keytab}}}
   spec: {clusterRef: {name: zk}, type: Sasl, login: orders@EXAMPLE.COM}
   dependsOn: {set: {sasl: {kerberos: {principal: zookeeper/new@EXAMPLE.COM}}}, says: zookeeper/new@EXAMPLE.COM}
+
+- name: on-pvc
+  kind: ZookeeperBackupSchedule
+  needs: [objects, bucket]
+  spec: {clusterRef: {name: zk}, schedule: "@yearly", storage: {claimName: backups}}
+  edits:
+    - set: {schedule: "0 1 2 1 *", timeZone: Europe/Berlin, keep: {last: 3, days: 3}, clusterRef: {namespace: $NAMESPACE}}
+      waits: BackupsSuspended
+    - set: {suspend: true}
+      outcome: {reports: BackupsSuspended}
+    - set: {clusterRef: {name: other}}
+      outcome: {reports: ClusterMissing}
+    - set: {storage: {claimName: other}}
+      outcome: {reports: PVC other does not exist}
+      waits: BackupsSuspended
+    - set:
+        storage:
+          claimName: null
+          s3: {bucket: backups, endpoint: "http://$S3", region: us-east-1, secretName: s3, forcePathStyle: true, kmsKeyId: a}
+          path: shop
+          keySecretName: key
+          pod:
+            serviceAccountName: zookeeper
+            labels: {team: shop}
+            annotations: {example.com/role: a}
+            nodeSelector: {}
+            nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}
+            tolerations: [{key: dedicated, operator: Exists}]
+      outcome: {reports: BackupsAsScheduled}
+      waits: BackupsSuspended
+    - set: {continuous: true, logPods: 1}
+      outcome: {reports: [Ready=True, LogStored=]}
+      waits: BackupsSuspended
+
+- name: in-s3
+  kind: ZookeeperBackupSchedule
+  needs: [objects, bucket]
+  spec: {clusterRef: {name: zk}, schedule: "@yearly", storage: {s3: {bucket: backups, endpoint: "http://$S3", secretName: s3}}}
+  edits:
+    - set: {storage: {s3: {proxy: {url: "http://$S3", secretName: proxy-login}}}}
+      outcome: {reports: [Ready=False, proxy-login]}
+      waits: BackupsSuspended
+    - set: {storage: {s3: null, claimName: backups}}
+      outcome: {reports: BackupsAsScheduled}
+      waits: BackupsSuspended
+
+# Without their encryption key, the following pods wait for as long as a case needs them.
+- name: pods
+  kind: ZookeeperBackupSchedule
+  needs: [objects]
+  spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: {claimName: backups, keySecretName: lost}}
+  ready: [Ready=False, pod orders-log is waiting, lost]
+  deletions:
+    - {object: Pod orders-log, waits: BackupsSuspended}
+    - {object: Pod orders-storage-check, waits: BackupsSuspended}
+
+- name: pods
+  kind: ZookeeperBackup
+  needs: [objects]
+  spec: {clusterRef: {name: zk}, storage: {claimName: backups, keySecretName: lost}}
+  ready: [BackupRunning, lost]
+  deletions:
+    - {object: Pod orders-backup, waits: WaitingForCluster}
+
+- name: subtree
+  kind: ZookeeperRestore
+  needs: [objects]
+  spec: {clusterRef: {name: zk}, path: /data, until: "2020-12-20T09:14:00Z", storage: {claimName: backups, keySecretName: lost}}
+  ready: [RestoreRunning, lost]
+  deletions:
+    - {object: Pod orders-subtree, waits: WaitingForCluster}
+
+- name: check
+  kind: ZookeeperRestore
+  needs: [objects]
+  spec: {clusterRef: {name: zk}, mode: Check, storage: {claimName: backups, keySecretName: lost}}
+  ready: [RestoreRunning, lost]
+  deletions:
+    - {object: Pod orders-check}

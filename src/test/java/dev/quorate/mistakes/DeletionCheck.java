@@ -1,12 +1,12 @@
 package dev.quorate.mistakes;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Deletes an object that the operator maintains. The object must return, or the status must name
@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  *
  * @param object the kind and the name, without the hash of a revision
  * @param isUnwatched see the table's header
+ * @param waits see the table's header
  */
-record DeletionCheck(Situation situation, String object, boolean isUnwatched) {
+record DeletionCheck(Situation situation, String object, boolean isUnwatched, List<String> waits) {
 
   private static final String HASH = "(?<=-config)-\\w{10}";
 
@@ -26,8 +27,11 @@ record DeletionCheck(Situation situation, String object, boolean isUnwatched) {
   }
 
   void run() {
+    Eventually.holds(object + " exists", () -> !find().isEmpty() || saysThatItWaits());
     var deleted = find();
-    assertThat(deleted).as(object).isNotEmpty();
+    if (deleted.isEmpty()) {
+      return;
+    }
     var uids = deleted.stream().map(copy -> copy.getMetadata().getUid()).toList();
     deleted.forEach(copy -> situation.sandbox().client().resource(copy).delete());
 
@@ -45,14 +49,19 @@ record DeletionCheck(Situation situation, String object, boolean isUnwatched) {
         object + " has returned, or the status names it",
         () ->
             find().stream().anyMatch(current -> !uids.contains(current.getMetadata().getUid()))
-                || name.matcher(situation.subject().status()).find(),
+                || name.matcher(situation.subject().status()).find()
+                || saysThatItWaits(),
         situation.subject()::status);
     if (isPvc) {
       // The member gets a new PVC only with a new pod.
       situation.sandbox().client().pods().withName(object.replace("PVC data-", "")).delete();
-    } else {
+    } else if (!(deleted.getFirst() instanceof Pod)) {
       Eventually.passes(() -> restoreIfMissing(deleted));
     }
+  }
+
+  private boolean saysThatItWaits() {
+    return waits.stream().anyMatch(situation.subject().status()::contains);
   }
 
   /** Acts as a user with a backup, so that the next check has only one missing object. */
@@ -67,6 +76,8 @@ record DeletionCheck(Situation situation, String object, boolean isUnwatched) {
   }
 
   private List<HasMetadata> find() {
-    return situation.sandbox().managedObjects().filter(o -> nameOf(o).equals(object)).toList();
+    return Stream.concat(situation.sandbox().managedObjects(), situation.sandbox().jobPods())
+        .filter(o -> nameOf(o).equals(object))
+        .toList();
   }
 }

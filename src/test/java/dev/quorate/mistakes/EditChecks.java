@@ -135,7 +135,9 @@ final class EditChecks {
 
   private boolean saysThatItWaits(String status, State state) {
     if (!setup.isCluster()) {
-      return !status.contains("Ready=True");
+      // A storage check ends in every state.
+      return (!status.contains("Ready=True") && !status.contains("CheckingStorage"))
+          || edit.waits().stream().anyMatch(status::contains);
     }
     return (state.suspendsEdits() && status.contains(state.report()))
         || edit.waits().stream().anyMatch(status::contains);

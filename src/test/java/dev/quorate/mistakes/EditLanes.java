@@ -95,7 +95,9 @@ final class EditLanes {
         lane.add(
             name,
             situation ->
-                new DeletionCheck(situation, deletion.object(), deletion.unwatched()).run());
+                new DeletionCheck(
+                        situation, deletion.object(), deletion.unwatched(), deletion.waits())
+                    .run());
       }
     }
     String name = "%s/repairs/%s".formatted(setup, state);

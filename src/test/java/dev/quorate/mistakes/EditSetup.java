@@ -21,10 +21,11 @@ record EditSetup(
    * An object that a user deletes.
    *
    * @param object its kind and name, as the status writes them
+   * @param waits texts with which the status may explain that a pod is missing
    */
-  record Deletion(String object, boolean unwatched, List<State> knownFault) {
-
+  record Deletion(String object, boolean unwatched, List<String> waits, List<State> knownFault) {
     Deletion {
+      waits = Objects.requireNonNullElse(waits, List.of());
       knownFault = Objects.requireNonNullElse(knownFault, List.of());
     }
   }

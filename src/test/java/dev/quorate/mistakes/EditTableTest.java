@@ -3,7 +3,6 @@ package dev.quorate.mistakes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,12 +14,8 @@ class EditTableTest {
 
   private static final List<EditSetup> SETUPS = Table.editSetups();
 
-  /** The table has only deletions and dependencies for these kinds, or no rows. */
-  private static final Set<String> KINDS_WITHOUT_EDITS = Set.of("ZookeeperBackupSchedule");
-
   static Stream<Schema> editableKinds() {
-    return Schema.all().stream()
-        .filter(schema -> !schema.isImmutable() && !KINDS_WITHOUT_EDITS.contains(schema.kind()));
+    return Schema.all().stream().filter(schema -> !schema.isImmutable());
   }
 
   @Test

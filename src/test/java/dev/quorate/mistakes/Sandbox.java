@@ -83,6 +83,11 @@ final class Sandbox implements AutoCloseable {
     return Stream.concat(builtIn, certificates.getItems().stream());
   }
 
+  /** Returns the pods of backups, schedules and restores. */
+  Stream<Pod> jobPods() {
+    return client.pods().withLabel(Labels.BACKUP_OF).list().getItems().stream();
+  }
+
   /** Defines what {@code $NAME} stands for in manifests and messages. */
   void define(String name, Object value) {
     variables.put("$" + name, value.toString());

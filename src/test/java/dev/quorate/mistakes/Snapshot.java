@@ -1,6 +1,7 @@
 package dev.quorate.mistakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -64,7 +65,23 @@ record Snapshot(SortedMap<String, String> values) {
         .servers()
         .forEach((pod, address) -> snapshot.add("Server/" + pod, ObjectData.ofServer(address)));
     snapshot.values.putAll(ApplicationData.of(sandbox));
+    snapshot.addSchedules(sandbox);
     return snapshot.withoutRandomParts(sandbox);
+  }
+
+  private void addSchedules(Sandbox sandbox) {
+    for (var schedule :
+        sandbox.client().resources(ZookeeperBackupSchedule.class).list().getItems()) {
+      long logPods =
+          sandbox
+              .jobPods()
+              .filter(pod -> pod.hasOwnerReferenceFor(schedule) && !pod.isMarkedForDeletion())
+              .filter(pod -> pod.getMetadata().getLabels().containsKey(Labels.LOG_OF))
+              .count();
+      var name = "Schedule/" + schedule.getMetadata().getName();
+      values.put(name + "/logPods", Long.toString(logPods));
+      values.put(name + "/next", String.valueOf(schedule.getStatus().next()));
+    }
   }
 
   private String addObject(Sandbox sandbox, HasMetadata object) {
