@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * Deletes an object that the operator maintains. The object must return, or the status must name
  * it.
  *
- * @param object the kind and the name, without the hash of a revision
+ * @param object the kind and the name, without the hash of a revision or the suffix of a
+ *     replacement pod
  * @param isUnwatched see the table's header
  * @param waits see the table's header
  */
@@ -23,7 +24,9 @@ record DeletionCheck(Situation situation, String object, boolean isUnwatched, Li
   /** Returns the kind and the name of an object, as the table has them. */
   static String nameOf(HasMetadata object) {
     String kind = object instanceof PersistentVolumeClaim ? "PVC" : object.getKind();
-    return kind + " " + object.getMetadata().getName().replaceFirst(HASH + "$", "");
+    return kind
+        + " "
+        + object.getMetadata().getName().replaceFirst("(%s|-r\\d+)$".formatted(HASH), "");
   }
 
   void run() {
