@@ -33,7 +33,7 @@ import java.util.function.Predicate;
  * Builds reconciliation summaries by running the real planner on an observed state. Only the
  * revision is replaced by a fixed value.
  */
-final class ReconcileSummaries {
+public final class ReconcileSummaries {
   private static final Planner PLANNER =
       new Planner(
           ReconcileSummaries::renderCached,
@@ -43,7 +43,7 @@ final class ReconcileSummaries {
 
   private ReconcileSummaries() {}
 
-  static ReconcileSummary.Planned planned(
+  public static ReconcileSummary.Planned planned(
       Ensemble ensemble, ObservedStates states, SpecWarning... warnings) {
     return planned(ensemble, states.build(), warnings);
   }

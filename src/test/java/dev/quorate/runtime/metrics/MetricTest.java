@@ -7,7 +7,10 @@ import dev.quorate.ensemble.monitor.PerformanceProbeMeters;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ExecutionResult;
+import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ServerFacts.Load;
+import dev.quorate.ensemble.status.ReconcileSummaries;
+import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.TlsStage;
@@ -54,6 +57,13 @@ class MetricTest {
     assertThat(scraped).containsExactlyInAnyOrderElementsOf(declared);
   }
 
+  private static ReconcileSummary duringCaRotation() {
+    var ensemble = Ensembles.of(3).tls(true).build();
+    var certificates = TlsFactsBuilder.of(ensemble).caFacts(RotationStep.INTRODUCED).build();
+    return ReconcileSummaries.planned(
+        ensemble, ObservedStates.healthy(3).tls(TlsStage.REQUIRED).certificates(certificates));
+  }
+
   private static void recordEverything(PrometheusMeterRegistry registry) {
     var loop = new OperatorMeters(registry);
     loop.recordSuccess(Duration.ofMillis(3));
@@ -86,6 +96,7 @@ class MetricTest {
             .load(1, new Load(1, 2, 3, OptionalLong.empty(), 4, 5, 6, 7, OptionalLong.empty(), 0))
             .build(),
         Plans.of(Reason.HEALING, Blocker.of(Reason.VOTER_NOT_SYNCED, "zk-1")));
+    clusters.recordCaRotation("orders", "zk", duringCaRotation());
     clusters.recordElection("orders", "zk", true);
     clusters.recordElection("orders", "old", true);
     clusters.recordDeletion("orders", "old");
