@@ -266,6 +266,10 @@ public record AclPolicy(
     if (otherUsers.areRemoved() || !otherUsers.grantedBelow().isEmpty()) {
       builder.grant(owner, Permission.ALL);
     }
+    if (builder.isEmpty()) {
+      // Without an owner, the entries stay, but revoked logins become placeholders.
+      current.forEach(entry -> builder.retain(entry, entry.permissions()));
+    }
     return builder.isEmpty() ? current : builder.build();
   }
 
