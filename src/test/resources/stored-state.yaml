@@ -453,6 +453,12 @@
       writers: [ZnodeConfigMaps]
       readers: [ZnodeSpecResolver]
       ifLost: "Without `protect: Everything`, **a user that leaves the spec keeps its access below the root**. It is reported."
+    - name: certificates-since
+      object: znode's ConfigMap
+      meaning: Since when a certificate exists for each subject that has a grant.
+      writers: [ZnodeConfigMaps]
+      readers: [CertificateHistory]
+      ifLost: Starts again. The certificate of a user that was recreated before that is no longer reported.
     - name: former-users
       object: znode's ConfigMap
       meaning: The users and SASL logins that once had a grant. After an adoption, `*` stands for any user until its entries are removed.

@@ -1,6 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.application.tree.AclPolicy;
+import dev.quorate.application.tree.CertificateHistory;
 import dev.quorate.application.tree.DesiredSubtree;
 import dev.quorate.application.tree.RootZnodeOrigin;
 import dev.quorate.application.tree.SubtreeOwnership;
@@ -24,6 +25,7 @@ record SavedSubtreeState(
     SortedSet<String> granted,
     SortedSet<String> grantedBelow,
     SortedSet<String> formerUsers,
+    CertificateHistory certificates,
     Optional<RootZnodeOrigin> rootOrigin) {
   static final SavedSubtreeState NONE =
       new SavedSubtreeState(
@@ -31,6 +33,7 @@ record SavedSubtreeState(
           new TreeSet<>(),
           new TreeSet<>(),
           new TreeSet<>(),
+          CertificateHistory.NONE,
           Optional.empty());
 
   SavedSubtreeState {
@@ -46,7 +49,11 @@ record SavedSubtreeState(
    *     ACLs
    */
   static SavedSubtreeState of(
-      DesiredSubtree tree, Optional<RootZnodeOrigin> origin, boolean areAclsCurrent, Instant now) {
+      DesiredSubtree tree,
+      CertificateHistory certificates,
+      Optional<RootZnodeOrigin> origin,
+      boolean areAclsCurrent,
+      Instant now) {
     var policy = tree.aclPolicy();
     var granted = new TreeSet<>(policy.access().keySet());
     if (tree.ownership().hasUserOwner()) {
@@ -63,6 +70,7 @@ record SavedSubtreeState(
         granted,
         new TreeSet<>(policy.otherUsers().grantedBelow()),
         former,
+        certificates,
         origin);
   }
 }

@@ -256,7 +256,7 @@ record SubtreeSynchronizer(
         yield new Result(
             lostUser.or(() -> quotaError).orElseGet(() -> readyCondition(state, tree, origin)),
             protectedCondition(state, tree, walkStatus)
-                .map(found -> withRemainingAccess(found, state, walkStatus)),
+                .map(found -> withRemainingAccess(found, state, tree, walkStatus)),
             true,
             false,
             Durations.min(
@@ -298,11 +298,16 @@ record SubtreeSynchronizer(
         .withRevoked(dismissed, tree.aclPolicy().otherUsers().saslOwners(dismissed));
   }
 
-  private static ConditionValue withRemainingAccess(
-      ConditionValue protection, ReconcileState state, TreeWalkScheduler.WalkStatus walkStatus) {
+  private ConditionValue withRemainingAccess(
+      ConditionValue protection,
+      ReconcileState state,
+      DesiredSubtree tree,
+      TreeWalkScheduler.WalkStatus walkStatus) {
+    var successors =
+        state.savedState().certificates().findSuccessors(users(state, tree), index::issueTimeOf);
     return walkStatus
         .remainingAccess()
-        .addTo(protection, state.id(), UserReferences.dismissed(state.znode()));
+        .addTo(protection, state.id(), UserReferences.dismissed(state.znode()), successors);
   }
 
   private SubtreeProvisioner newProvisioner(ReconcileState state, DesiredSubtree tree) {
@@ -364,6 +369,7 @@ record SubtreeSynchronizer(
             withRemainingAccess(
                 condition.withMessage("the ACLs do not follow the spec; see the condition Ready"),
                 state,
+                tree,
                 walkStatus)),
         true,
         false,
@@ -385,7 +391,12 @@ record SubtreeSynchronizer(
       DesiredSubtree tree,
       Optional<RootZnodeOrigin> origin,
       boolean areAclsCurrent) {
-    var savedState = SavedSubtreeState.of(tree, origin, areAclsCurrent, state.now());
+    var certificates =
+        state
+            .savedState()
+            .certificates()
+            .update(tree.aclPolicy(), users(state, tree), index::issueTimeOf, clock.instant());
+    var savedState = SavedSubtreeState.of(tree, certificates, origin, areAclsCurrent, state.now());
     configMaps.write(state.znode(), tree.path(), savedState, state.ensemble(), state.configMap());
     return savedState;
   }

@@ -245,6 +245,9 @@ final class UserSecretWriter {
     var annotations = new TreeMap<>(credentials.annotations());
     annotations.putAll(revocation.toAnnotations());
     write(user, existing, data, annotations);
+    if (UserIdentity.isCertificate(credentials.userIdentity().currentLogin())) {
+      index.putIssueTime(ResourceID.fromResource(user), LoginHistory.parseChangedAt(annotations));
+    }
     var ready = revocation.isRunning() ? REVOKING : readyCondition(credentials, user, data);
     return new Result.Written(credentials.withCondition(ready), events);
   }

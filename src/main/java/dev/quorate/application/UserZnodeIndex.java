@@ -43,6 +43,7 @@ final class UserZnodeIndex {
   private static final Duration RECREATION_GRACE_PERIOD = Duration.ofHours(1);
 
   private final Map<ResourceID, UserEntry> users = new ConcurrentHashMap<>();
+  private final Map<String, Instant> issueTimes = new ConcurrentHashMap<>();
   private final Map<ResourceID, SubtreeEntry> subtrees = new ConcurrentHashMap<>();
   private final Map<String, ReleasedPath> releasedPaths = new ConcurrentHashMap<>();
   private final Map<ResourceID, Set<String>> reportedEntries = new ConcurrentHashMap<>();
@@ -148,6 +149,17 @@ final class UserZnodeIndex {
     if (users.putIfAbsent(user, new UserEntry(cluster, Optional.empty())) == null) {
       requeueZnodesOf(user);
     }
+  }
+
+  /** Records when the Secret of a user got the subject of its certificate. */
+  void putIssueTime(ResourceID user, Instant time) {
+    if (!time.equals(issueTimes.put(UserIdentity.nameOf(user), time))) {
+      requeueZnodesOf(user);
+    }
+  }
+
+  Optional<Instant> issueTimeOf(String name) {
+    return Optional.ofNullable(issueTimes.get(name));
   }
 
   private void requeueZnodesOf(ResourceID user) {
@@ -279,6 +291,7 @@ final class UserZnodeIndex {
 
   void removeUser(ResourceID user) {
     users.remove(user);
+    issueTimes.remove(UserIdentity.nameOf(user));
     requeueZnodesOf(user);
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.tree.CertificateHistory;
 import dev.quorate.application.tree.RootZnodeOrigin;
 import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.ensemble.desired.ConnectionDetails;
@@ -48,6 +49,8 @@ record ZnodeConfigMaps(KubernetesClient client) {
           parseNames(annotation(Labels.GRANTED)),
           parseNames(annotation(Labels.GRANTED_BELOW)),
           parseNames(annotation(Labels.FORMER_USERS)),
+          new CertificateHistory(
+              SubtreeOwnership.parseExpiries(annotation(Labels.CERTIFICATES_SINCE))),
           RootZnodeOrigin.parse(annotation(Labels.TOP_NODE)));
     }
 
@@ -93,13 +96,15 @@ record ZnodeConfigMaps(KubernetesClient client) {
     // An annotation that exists is emptied, so that the comparison below notices the change.
     Map.of(
             Labels.FORMER_USERS,
-            savedState.formerUsers(),
+            String.join(",", savedState.formerUsers()),
             Labels.GRANTED_BELOW,
-            savedState.grantedBelow())
-        .forEach((key, names) -> {
-          if (!names.isEmpty()
+            String.join(",", savedState.grantedBelow()),
+            Labels.CERTIFICATES_SINCE,
+            SubtreeOwnership.formatExpiries(savedState.certificates().knownSince()))
+        .forEach((key, text) -> {
+          if (!text.isEmpty()
               || (current.configMap() != null && !current.annotation(key).isEmpty())) {
-            annotations.put(key, String.join(",", names));
+            annotations.put(key, text);
           }
         });
     var metadata = OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations);

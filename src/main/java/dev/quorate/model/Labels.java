@@ -274,6 +274,9 @@ public final class Labels {
   /** The finalizer of a ZookeeperZnode whose deletion requires cleanup in the ensemble. */
   public static final String ZNODE_FINALIZER = GROUP + "/znode";
 
+  /** Annotation on a znode's ConfigMap: since when each granted subject has had a certificate. */
+  public static final String CERTIFICATES_SINCE = GROUP + "/certificates-since";
+
   /** Annotation on a ZookeeperZnode: deleted or replaced users that lose their access to it. */
   public static final String REVOKE_USERS = GROUP + "/revoke-users";
 

@@ -6,6 +6,9 @@ import dev.quorate.model.Labels;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +112,116 @@ class RemainingAccessTest extends UserZnodeTestBase {
       runSuggestedCommand("shop", "again");
       awaitProtected("shop", "again", "True");
       assertThat(predecessor.mayRead("/shop/again/own")).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void recreatedUserIsReportedUntilTheCertificateOfItsPredecessorIsRevoked(boolean isOperatorDown)
+      throws Exception {
+    var name = "successor-" + isOperatorDown;
+    try (var predecessor = startApplication(name, "Certificate", "")) {
+      awaitCertificateKnown(name);
+      if (isOperatorDown) {
+        fixture.stopOperator();
+      }
+      deleteUserWithSecret(name);
+      fixture.user("shop", name, "Certificate");
+      if (isOperatorDown) {
+        fixture.startOperator();
+      }
+
+      awaitProtected("shop", name, "False UngrantedAccess", "the same certificate subject");
+      assertThat(predecessor.mayWrite("/shop/" + name + "/own")).isTrue();
+
+      runSuggestedCommand("shop", name);
+      awaitProtected("shop", name, "True");
+      fixture.await(() -> assertThat(predecessor.mayRead("/shop/" + name + "/own")).isFalse());
+    }
+  }
+
+  @Test
+  void userThatIsRestoredWithItsSecretOrLosesItHasNoPredecessor() throws Exception {
+    startApplication("same", "Certificate", "").close();
+    awaitCertificateKnown("same");
+    var backup = fixture.secret("shop", "same");
+    backup.getMetadata().setUid(null);
+    backup.getMetadata().setResourceVersion(null);
+    backup.getMetadata().setOwnerReferences(List.of());
+    deleteUserWithSecret("same");
+    awaitProtected("shop", "same", "still have access");
+
+    fixture.client().resource(backup).create();
+    fixture.user("shop", "same", "Certificate");
+    fixture.await(() -> assertThat(fixture.userReadyText("shop", "same")).startsWith("True"));
+    awaitProtected("shop", "same", "True");
+
+    fixture.client().resource(backup).delete();
+    fixture.await(() -> assertThat(fixture.secret("shop", "same")).isNotNull());
+    fixture.znode("shop", "same", "owner: same, protect: Everything");
+    fixture.await(() ->
+        assertThat(fixture.znode("shop", "same").getStatus().observedGeneration()).isEqualTo(2));
+    awaitProtected("shop", "same", "True");
+  }
+
+  private void awaitCertificateKnown(String name) {
+    var configMap = fixture.client().configMaps().inNamespace("shop").withName(name + "-zookeeper");
+    fixture.await(() ->
+        assertThat(configMap.get().getMetadata().getAnnotations())
+            .containsKey(Labels.CERTIFICATES_SINCE));
+  }
+
+  private void deleteUserWithSecret(String name) {
+    delete(fixture.user("shop", name));
+    fixture.await(() -> assertThat(fixture.secret("shop", name)).isNull());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletionWaitsWhileTheNamespaceIsNotAdmitted(boolean isAdmittedAgain) throws Exception {
+    var name = "expelled-" + isAdmittedAgain;
+    var child = "/shop/" + name + "/own";
+    try (var application = startApplication(name, "Password, whenDeleted: Revoke", "")) {
+      fixture.admitOnly("bi");
+      fixture.client().resource(fixture.user("shop", name)).delete();
+      fixture.await(() ->
+          assertThat(fixture.userReadyText("shop", name))
+              .contains("DeletionWaits", "may still work", "spec.applications.namespaces"));
+      assertThat(fixture.revocations().contains(name + ".shop")).isFalse();
+      assertThat(application.mayWrite(child)).isTrue();
+
+      if (isAdmittedAgain) {
+        fixture.admitOnly("*");
+      } else {
+        var patch = fixture.userReadyText("shop", name).replaceFirst(".* -p '(.*)'", "$1");
+        fixture
+            .client()
+            .resource(fixture.user("shop", name))
+            .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+      }
+
+      fixture.await(() -> {
+        assertThat(fixture.user("shop", name)).isNull();
+        assertThat(application.mayWrite(child)).isEqualTo(!isAdmittedAgain);
+      });
+    } finally {
+      fixture.admitOnly("*");
+    }
+  }
+
+  @Test
+  void administratorEndsTheAccessOfAUserThatWasDeletedWithItsZnode() throws Exception {
+    try (var deleted = startApplication("gone", "Certificate", "")) {
+      delete(fixture.znode("shop", "gone"));
+      delete(fixture.user("shop", "gone"));
+
+      fixture.znode("zoo", "gone", "path: /shop/gone, adopt: true");
+      fixture.annotate(fixture.znode("zoo", "gone"), Labels.REVOKE_USERS, "gone.shop");
+
+      fixture.await(() -> {
+        assertThat(deleted.mayRead("/shop/gone")).isFalse();
+        assertThat(deleted.mayRead("/shop/gone/own")).isFalse();
+      });
     }
   }
 

@@ -6,9 +6,11 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
 import dev.quorate.zookeeper.AclEntry;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -66,10 +68,23 @@ public record RemainingAccess(List<String> departed, List<String> recreated) {
    * Adds these users to a Protected condition, with the commands that end their access.
    *
    * @param dismissed the current value of the annotation {@code revoke-users}
+   * @param successors see {@link CertificateHistory#findSuccessors}
    */
-  public ConditionValue addTo(ConditionValue protection, ResourceID znode, Set<String> dismissed) {
+  public ConditionValue addTo(
+      ConditionValue protection,
+      ResourceID znode,
+      Set<String> dismissed,
+      Map<String, Instant> successors) {
     var parts = new ArrayList<String>();
-    recreated.forEach(name -> parts.add(describeRecreated(UserIdentity.toResourceId(name))));
+    // Only a user that was never revoked keeps unlisted logins, so any request is a new one.
+    recreated.forEach(
+        name -> parts.add(describeEarlier(name, "work for up to a day", "earlier-credentials")));
+    successors.forEach((name, time) ->
+        parts.add(
+            describeEarlier(
+                name,
+                "have the same certificate subject, and work while their CA is trusted",
+                "before-" + time.getEpochSecond())));
     if (!departed.isEmpty()) {
       var all = new TreeSet<>(dismissed);
       all.addAll(departed);
@@ -95,16 +110,17 @@ public record RemainingAccess(List<String> departed, List<String> recreated) {
         String.join(",", names));
   }
 
-  /** Only a user that was never revoked keeps unlisted logins, so any value is a new one. */
-  private static String describeRecreated(ResourceID user) {
+  private static String describeEarlier(String name, String validity, String request) {
+    var user = UserIdentity.toResourceId(name);
     var namespace = user.getNamespace().orElseThrow();
-    return ("earlier credentials of ZookeeperUser %s/%s work for up to a day; to revoke them together"
-            + " with its current ones, run: %s")
+    return ("earlier credentials of ZookeeperUser %s/%s %s; to revoke them together with its current"
+            + " ones, after which the application must restart, run: %s")
         .formatted(
             namespace,
             user.getName(),
+            validity,
             ShellLine.format(
-                "kubectl annotate --overwrite zkuser %s -n %s %s=earlier-credentials",
-                user.getName(), namespace, Labels.REVOKE_AT));
+                "kubectl annotate --overwrite zkuser %s -n %s %s=%s",
+                user.getName(), namespace, Labels.REVOKE_AT, request));
   }
 }
