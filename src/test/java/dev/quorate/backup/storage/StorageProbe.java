@@ -1,6 +1,7 @@
 package dev.quorate.backup.storage;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -8,6 +9,9 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 
 /** Programs that print the error of a storage, for causes that need a separate process. */
 final class StorageProbe {
+  /** The test that has started the process reads this output. */
+  private static final PrintStream OUTPUT = System.out;
+
   private StorageProbe() {}
 
   private interface Operation {
@@ -17,9 +21,9 @@ final class StorageProbe {
   private static void print(Operation operation) {
     try {
       operation.run();
-      System.out.println("works");
+      OUTPUT.println("works");
     } catch (IOException e) {
-      System.out.println(e.getMessage());
+      OUTPUT.println(e.getMessage());
     }
   }
 

@@ -43,6 +43,7 @@ class NamespaceReferenceTest {
           Map.entry("NetworkPolicySpec.clients", "is written by the ensemble's owner"),
           Map.entry("RestoreCheckSpec.serviceAccountName", "is resolved beside the pod"),
           Map.entry("ZookeeperUserSpec.login", "can be chosen only in the ensemble's namespace"),
+          Map.entry("ZookeeperUserSpec.whenDeleted", "is no reference"),
           Map.entry("ProxySpec.secretName", "the kubelet resolves it beside the pod"),
           Map.entry("S3Spec.secretName", "the kubelet resolves it beside the pod"),
           Map.entry("ZookeeperClusterSpec.applications", "contains the list that the rule reads"),
