@@ -25,22 +25,6 @@ class HeldChangeApiServerIT {
   /** The delay doubles from 5 ms, so the next attempt is then at least ten seconds away. */
   private static final int DENIALS_FOR_LONG_BACKOFF = 14;
 
-  private static final String POLICY =
-      """
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingAdmissionPolicy
-      metadata: {name: pods}
-      spec:
-        matchConstraints:
-          resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
-        validations: [{expression: "%s"}]
-      ---
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingAdmissionPolicyBinding
-      metadata: {name: pods}
-      spec: {policyName: pods, validationActions: [Deny]}
-      """;
-
   @AutoClose private ControlPlaneCluster cluster;
   private ControlPlaneEnsemble zk;
 
@@ -86,11 +70,29 @@ class HeldChangeApiServerIT {
   }
 
   private void deletePodUnderPolicy(String validation) {
-    cluster.kubectlWithInput(POLICY.formatted(validation), "apply", "-f", "-");
+    cluster.kubectlWithInput(policy(validation), "apply", "-f", "-");
     zk.await(() ->
         assertThat(cluster.tryKubectl("run", "probe", "--image=none", "--dry-run=server").text())
             .contains("failed expression: " + validation));
     cluster.kubectl("delete", "pod/zk-0");
+  }
+
+  private static String policy(String validation) {
+    return """
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingAdmissionPolicy
+    metadata: {name: pods}
+    spec:
+      matchConstraints:
+        resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+      validations: [{expression: "%s"}]
+    ---
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingAdmissionPolicyBinding
+    metadata: {name: pods}
+    spec: {policyName: pods, validationActions: [Deny]}
+    """
+        .formatted(validation);
   }
 
   private int countDenials() {

@@ -34,23 +34,25 @@ class UpgradeE2E {
   private static final Path CURRENT_MANIFEST =
       Path.of(System.getProperty("quorate.manifest", "deploy/install.yaml"));
 
-  private static final String SCHEDULES =
-      """
-      apiVersion: zookeeper.quorate.dev/v1beta1
-      kind: ZookeeperBackupSchedule
-      metadata: {name: log}
-      spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: %1$s}
-      ---
-      apiVersion: zookeeper.quorate.dev/v1beta1
-      kind: ZookeeperBackupSchedule
-      metadata: {name: nightly}
-      spec: {clusterRef: {name: zk}, schedule: "@yearly", storage: %2$s}
-      ---
-      apiVersion: zookeeper.quorate.dev/v1beta1
-      kind: ZookeeperBackup
-      metadata: {name: first}
-      spec: {clusterRef: {name: zk}, storage: %2$s}
-      """;
+  private static String schedules(String logStorage, String nightlyStorage) {
+    return """
+    apiVersion: zookeeper.quorate.dev/v1beta1
+    kind: ZookeeperBackupSchedule
+    metadata: {name: log}
+    spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: %1$s}
+    ---
+    apiVersion: zookeeper.quorate.dev/v1beta1
+    kind: ZookeeperBackupSchedule
+    metadata: {name: nightly}
+    spec: {clusterRef: {name: zk}, schedule: "@yearly", storage: %2$s}
+    ---
+    apiVersion: zookeeper.quorate.dev/v1beta1
+    kind: ZookeeperBackup
+    metadata: {name: first}
+    spec: {clusterRef: {name: zk}, storage: %2$s}
+    """
+        .formatted(logStorage, nightlyStorage);
+  }
 
   /** Returns each earlier release with every kind of ensemble that it supports. */
   static List<Arguments> releases() throws IOException {
@@ -135,7 +137,7 @@ class UpgradeE2E {
       env.zk().apply(TestEnvironment.threeMemberManifest());
       env.zk().awaitReady();
       var storage = bucket.storageSpec();
-      env.zk().apply(SCHEDULES.formatted(storage, storage.replace("prod/zk", "prod/nightly")));
+      env.zk().apply(schedules(storage, storage.replace("prod/zk", "prod/nightly")));
       cluster.kubectlIn(
           NAMESPACE, "wait", "--for=condition=LogStored", "--timeout=5m", "zkschedule/log");
       cluster.kubectlIn(

@@ -21,7 +21,7 @@ public final class BackupMeters {
   private final Map<Labels, CheckValues> checks = new ConcurrentHashMap<>();
 
   /** The values of a resource that refers to an ensemble. */
-  private interface Values {
+  interface Values {
     String ensemble();
   }
 
