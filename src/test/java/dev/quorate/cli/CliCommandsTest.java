@@ -125,7 +125,7 @@ class CliCommandsTest {
     "DEBUG --duration=500ms, between 1s and 1h",
     "DEBUG --duration=10, is not a duration",
     "DEBUG --logger=org.*, is not a logger name",
-    "DEBUG --member=0, needs get and create on pods/exec",
+    "DEBUG --member=0, needs one restart: kubectl zk restart zk",
     "DEBUG --member=7, zk has no member zk-7",
     "DEBUG --member=2, zk-2 currently has no pod"
   })
