@@ -1106,7 +1106,7 @@
       </build>
     </profile>
     <!-- ./mvnw -Pimage builds the operator's image as target/quorate-image.tar, without Docker. On a machine without a registry,
-         add -Dimage.base=tar:///path/of/a/base.tar; the base image needs only a C library. dev/release sets the other properties. -->
+         add -Dimage.base=tar:///path/of/a/base.tar; the base image needs only a C library and /bin/bash. dev/release sets the other properties. -->
     <profile>
       <id>image</id>
       <properties>

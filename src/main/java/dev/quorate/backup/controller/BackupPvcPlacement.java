@@ -43,10 +43,26 @@ record BackupPvcPlacement(KubernetesClient client) {
             .filter(user -> !hasLabel(user, Labels.BACKUP_CLAIM) && hasLabel(user, Labels.POD_NAME))
             .map(user -> Map.of(Labels.POD_NAME, OwnedPods.name(user)))
             .findFirst();
-    return isNodeLost
-        ? pod
-        : BackupPvcAffinity.withRequiredAffinity(
+    if (isNodeLost) {
+      return pod;
+    }
+    var placed =
+        BackupPvcAffinity.withRequiredAffinity(
             pod, member.orElseGet(() -> BackupPvcAffinity.label(pvc.get())));
+    boolean hasNode =
+        pvcUsers.all().stream().anyMatch(user -> user.getSpec().getNodeName() != null);
+    return hasNode ? withoutNodeAffinity(placed) : placed;
+  }
+
+  /** Only one node is possible, and an affinity that excludes it would stop every job. */
+  private static Pod withoutNodeAffinity(Pod pod) {
+    return pod.edit()
+        .editSpec()
+        .editAffinity()
+        .withNodeAffinity(null)
+        .endAffinity()
+        .endSpec()
+        .build();
   }
 
   private static boolean hasLabel(Pod pod, String label) {

@@ -22,6 +22,7 @@ import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.Topologies;
 import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -368,6 +369,38 @@ class LogArchivePodsTest {
         .isEqualTo(requiredAffinityLabels(log));
     createPvc("ReadWriteMany");
     assertThat(placement.withPlacement(backup, NOW)).isEqualTo(backup);
+  }
+
+  /** The earlier pod may be from before an edit, or from a release that dropped the affinity. */
+  @Test
+  void nodeThatHasAReadWriteOncePvcWinsOverTheNodeAffinity() {
+    createPvc("ReadWriteOnce");
+    var log = createFirstPod();
+    var pool =
+        Yaml.parse(
+            NodeAffinity.class,
+            "requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: Exists}]}]}");
+    var backup =
+        log.edit().editSpec().editAffinity().withNodeAffinity(pool).endAffinity().endSpec().build();
+    var placement = new BackupPvcPlacement(client);
+    assertThat(placement.withPlacement(backup, NOW).getSpec().getAffinity().getNodeAffinity())
+        .isEqualTo(pool);
+
+    client.resource(log).delete();
+    client
+        .resource(
+            log.edit()
+                .editMetadata()
+                .withResourceVersion(null)
+                .endMetadata()
+                .editSpec()
+                .withNodeName("other")
+                .endSpec()
+                .build())
+        .create();
+
+    assertThat(placement.withPlacement(backup, NOW).getSpec().getAffinity().getNodeAffinity())
+        .isNull();
   }
 
   @Test
