@@ -5,9 +5,9 @@ conditions:
   reason: "WaitingForApproval"
   message: "the plan in status.plan (steps: 3) needs your approval: kubectl -n ns\
     \ annotate zkc/zk zookeeper.quorate.dev/approve=whs7d59qgl --overwrite --field-manager=flux-client-side-apply;\
-    \ the current annotation approves a different plan, gfr7t5bwxk; next: 3 of 3 members\
-    \ still have to restart; restarting zk-0: it runs revision 0ld0ld0ld0 instead\
-    \ of 5d7c9b41aa; 3 of 3 voters synced, majority is 2, may lose 1"
+    \ next: 3 of 3 members still have to restart; restarting zk-0: it runs revision\
+    \ 0ld0ld0ld0 instead of 5d7c9b41aa; 3 of 3 voters synced, majority is 2, may lose\
+    \ 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "UpToDate"
@@ -21,9 +21,9 @@ conditions:
   reason: "WaitingForApproval"
   message: "the plan in status.plan (steps: 3) needs your approval: kubectl -n ns\
     \ annotate zkc/zk zookeeper.quorate.dev/approve=whs7d59qgl --overwrite --field-manager=flux-client-side-apply;\
-    \ the current annotation approves a different plan, gfr7t5bwxk; next: 3 of 3 members\
-    \ still have to restart; restarting zk-0: it runs revision 0ld0ld0ld0 instead\
-    \ of 5d7c9b41aa; 3 of 3 voters synced, majority is 2, may lose 1"
+    \ next: 3 of 3 members still have to restart; restarting zk-0: it runs revision\
+    \ 0ld0ld0ld0 instead of 5d7c9b41aa; 3 of 3 voters synced, majority is 2, may lose\
+    \ 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 members:
@@ -85,6 +85,5 @@ plan:
 blocked:
 - reason: "WaitingForApproval"
   message: "the plan in status.plan (steps: 3) needs your approval: kubectl -n ns\
-    \ annotate zkc/zk zookeeper.quorate.dev/approve=whs7d59qgl --overwrite --field-manager=flux-client-side-apply;\
-    \ the current annotation approves a different plan, gfr7t5bwxk"
+    \ annotate zkc/zk zookeeper.quorate.dev/approve=whs7d59qgl --overwrite --field-manager=flux-client-side-apply"
   since: "2026-07-01T12:00:00Z"

@@ -264,8 +264,6 @@ class PendingStepsTest {
     var plan =
         steps.planWithActualRevisions(three().requireApproval("another").build(), outdatedExcept());
     assertThat(pendingSteps(plan).orElseThrow().approval()).isEqualTo(Approval.OUTDATED);
-    assertThat(plan.blockers().getFirst().message())
-        .endsWith("; the current annotation approves a different plan, another");
   }
 
   @Test

@@ -169,7 +169,8 @@ public final class JoinQueueSteps {
 
   /**
    * Removes the waiting pods of voters before a rolling restart waits or restarts a member, because
-   * the PDB would allow no restart with them.
+   * the PDB would allow no restart with them. The restart that spreads the voters has the same
+   * stage, and the same need.
    */
   public static RuleResult yieldToRollingRestart(PlanInput input, RuleResult result) {
     return result

@@ -44,12 +44,7 @@ public record ApprovalGate(PlanPreview planPreview) {
 
   private static String message(PlanInput input, PendingSteps pendingSteps) {
     var resourceNames = input.names();
-    String outdated =
-        pendingSteps.approval() == PendingSteps.Approval.OUTDATED
-            ? "; the current annotation approves a different plan, %s"
-                .formatted(input.ensemble().approval().approvedHash().orElseThrow())
-            : "";
-    return "the plan in status.plan (steps: %d) needs your approval: %s%s"
+    return "the plan in status.plan (steps: %d) needs your approval: %s"
         .formatted(
             pendingSteps.steps().size(),
             ShellLine.format(
@@ -58,7 +53,6 @@ public record ApprovalGate(PlanPreview planPreview) {
                 resourceNames.cluster(),
                 Labels.APPROVE,
                 pendingSteps.hash(),
-                Labels.FLUX_FIELD_MANAGER_OPTION),
-            outdated);
+                Labels.FLUX_FIELD_MANAGER_OPTION));
   }
 }
