@@ -172,6 +172,9 @@ final class UserSecretWriter {
       var credentials = sasl.map(issued::withProgressOf).orElse(issued);
       if (existing.isEmpty()) {
         var earlier = pending.get(id);
+        if (earlier == null) {
+          index.awaitUnprovisionedZnodesOf(id);
+        }
         var since = earlier == null ? clock.instant() : earlier.since();
         pending.put(id, new PendingCredentials(uid, credentials, since));
         if (shouldDefer(user, credentials, since)) {

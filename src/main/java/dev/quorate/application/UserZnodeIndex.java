@@ -162,6 +162,16 @@ final class UserZnodeIndex {
     return Optional.ofNullable(issueTimes.get(name));
   }
 
+  /**
+   * Makes the user wait for the next reconciliation of its ZookeeperZnodes that have no path yet.
+   * They may have waited only for the user's first identity.
+   */
+  void awaitUnprovisionedZnodesOf(ResourceID user) {
+    controllers.znodes().get().stream()
+        .filter(znode -> references(znode, user))
+        .forEach(znode -> subtrees.remove(ResourceID.fromResource(znode), SubtreeEntry.NONE));
+  }
+
   private void requeueZnodesOf(ResourceID user) {
     controllers.znodes().get().stream()
         .filter(znode -> references(znode, user))
