@@ -161,6 +161,12 @@ class OperatorImageIT {
         .isSubsetOf(present);
   }
 
+  /** Without this module, the JVM exits if a cluster injects a Java agent. */
+  @Test
+  void runtimeCanLoadJavaAgents() throws IOException {
+    assertThat(Files.readString(root.resolve("opt/quorate/release"))).contains("java.instrument");
+  }
+
   private List<String> listFiles(String directory) throws IOException {
     try (var files = Files.list(root.resolve(directory))) {
       return files.map(Path::toString).toList();
