@@ -1937,6 +1937,62 @@ spec:
                 - message: 'clientService.loadBalancerSourceRanges: requires a load
                     balancer; set type: LoadBalancer, or use networkPolicy.clients'
                   rule: '!has(self.loadBalancerSourceRanges)||size(self.loadBalancerSourceRanges)==0||has(self.type)&&self.type==''LoadBalancer''||has(self.perMember)&&self.perMember.type==''LoadBalancer'''
+              commonMetadata:
+                description: Labels and annotations of every object that the operator
+                  creates for this ensemble, including pods and PVCs. More specific
+                  fields, such as pod.labels, win. Changing its fields causes a rolling
+                  restart.
+                properties:
+                  annotations:
+                    additionalProperties:
+                      anyOf:
+                      - enum:
+                        - a string; put numbers and booleans in quotes
+                      - maximum: -1000000000000
+                        not:
+                          enum:
+                          - true
+                          - false
+                      maxLength: 4096
+                      type: string
+                    description: 'Annotations of all objects. Default: none. Changing
+                      this field causes a rolling restart.'
+                    maxProperties: 50
+                    type: object
+                    x-kubernetes-validations:
+                    - message: invalid label or annotation key; use letters, digits
+                        and - _ . with an optional prefix such as example.com/
+                      rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
+                      rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
+                  labels:
+                    additionalProperties:
+                      anyOf:
+                      - enum:
+                        - a string; put numbers and booleans in quotes
+                      - maximum: -1000000000000
+                        not:
+                          enum:
+                          - true
+                          - false
+                      maxLength: 63
+                      type: string
+                    description: 'Labels of all objects. Default: none. Changing this
+                      field causes a rolling restart.'
+                    maxProperties: 50
+                    type: object
+                    x-kubernetes-validations:
+                    - message: invalid label or annotation key; use letters, digits
+                        and - _ . with an optional prefix such as example.com/
+                      rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
+                    - message: invalid label value; use at most 63 letters, digits
+                        and - _ . and start and end with a letter or digit
+                      rule: self.all(k,self[k].matches(r'^([^\W_]([-\w.]{0,61}[^\W_])?)?$'))
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
+                      rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
+                type: object
               config:
                 description: 'ZooKeeper settings (zoo.cfg), for example tickTime:
                   2000. Quotes are optional. Keys that the operator manages or that
@@ -4672,6 +4728,54 @@ spec:
                 - message: 'clientService.loadBalancerSourceRanges: requires a load
                     balancer; set type: LoadBalancer, or use networkPolicy.clients'
                   rule: '!has(self.loadBalancerSourceRanges)||size(self.loadBalancerSourceRanges)==0||has(self.type)&&self.type==''LoadBalancer''||has(self.perMember)&&self.perMember.type==''LoadBalancer'''
+              commonMetadata:
+                properties:
+                  annotations:
+                    additionalProperties:
+                      anyOf:
+                      - enum:
+                        - a string; put numbers and booleans in quotes
+                      - maximum: -1000000000000
+                        not:
+                          enum:
+                          - true
+                          - false
+                      maxLength: 4096
+                      type: string
+                    maxProperties: 50
+                    type: object
+                    x-kubernetes-validations:
+                    - message: invalid label or annotation key; use letters, digits
+                        and - _ . with an optional prefix such as example.com/
+                      rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
+                      rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
+                  labels:
+                    additionalProperties:
+                      anyOf:
+                      - enum:
+                        - a string; put numbers and booleans in quotes
+                      - maximum: -1000000000000
+                        not:
+                          enum:
+                          - true
+                          - false
+                      maxLength: 63
+                      type: string
+                    maxProperties: 50
+                    type: object
+                    x-kubernetes-validations:
+                    - message: invalid label or annotation key; use letters, digits
+                        and - _ . with an optional prefix such as example.com/
+                      rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
+                    - message: invalid label value; use at most 63 letters, digits
+                        and - _ . and start and end with a letter or digit
+                      rule: self.all(k,self[k].matches(r'^([^\W_]([-\w.]{0,61}[^\W_])?)?$'))
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
+                      rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
+                type: object
               config:
                 maxProperties: 100
                 type: object

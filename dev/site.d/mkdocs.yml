@@ -31,7 +31,7 @@ nav:
   - Install:
       - Operator and kubectl plugin: docs/install/install.md
       - Air-gapped clusters, signatures: docs/install/air-gapped.md
-      - OpenShift, IPv6, service meshes: docs/install/platforms.md
+      - Policies, OpenShift, IPv6, meshes: docs/install/platforms.md
       - Flux, Argo CD, Terraform: docs/install/gitops.md
       - Upgrade the operator: docs/install/upgrade.md
       - Uninstall: docs/install/uninstall.md

@@ -46,6 +46,12 @@
       writers: [Kubernetes]
       readers: [VoterService, ClientServices]
       ifLost: The member's own Services have no endpoint while it is missing.
+    - name: controller-revision-hash
+      object: member pods
+      meaning: The StatefulSet's revision, by which Kubernetes counts `updatedReplicas`.
+      writers: [Kubernetes, MetadataUpdates]
+      readers: [Kubernetes, LiveObjects]
+      ifLost: Written again if the member is up to date.
     - name: endpointslice.kubernetes.io/managed-by
       object: EndpointSlices
       meaning: The slice is not from Kubernetes' controller.
@@ -142,6 +148,28 @@
       writers: [user, InPlaceRollback]
       readers: [zookeeper-protection.yaml, CascadingDeletionDetector]
       ifLost: The object is protected again.
+
+- title: Annotations of an ensemble's objects
+  kind: METADATA
+  entries:
+    - name: common-metadata
+      object: all except pods and PVCs
+      meaning: Which labels and annotations come from `spec.commonMetadata`.
+      writers: [CommonMetadata]
+      readers: [LiveObjects, OwnedObjectMetadata]
+      ifLost: Written again. Labels and annotations that left the spec meanwhile can stay on a Secret.
+    - name: max-unavailable
+      object: PDB
+      meaning: The limit that the operator has applied, before any mutating webhook.
+      writers: [DesiredResources]
+      readers: [MutatedPdbWarning]
+      ifLost: Written again.
+    - name: reloader.stakater.com/ignore
+      object: ConfigMaps and Secrets that members mount
+      meaning: Reloader restarts no member when the operator changes the object.
+      writers: [ObjectMetadata, MetadataUpdates]
+      readers: [LiveObjects]
+      ifLost: Written again.
 
 - title: Annotations of member pods
   kind: METADATA

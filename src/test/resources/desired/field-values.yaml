@@ -65,6 +65,8 @@ pod.serviceAccountName: {from: mine, to: yours}
 pod.imagePullSecrets: {from: [{name: a}], to: [{name: a}, {name: b}]}
 pod.securityContext: {from: {runAsUser: 2000, runAsNonRoot: true}, to: {runAsUser: 3000, runAsNonRoot: true}}
 pod.terminationGracePeriodSeconds: {from: 90, to: 120}
+commonMetadata.labels: {from: {team: a}, to: {team: b}}
+commonMetadata.annotations: {from: {example.com/owner: a}, to: {example.com/owner: b}}
 pod.labels: {from: {team: a}, to: {team: b}}
 pod.annotations: {from: {note: a}, to: {remark: a}}
 pod.template:

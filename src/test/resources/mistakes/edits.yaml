@@ -92,6 +92,7 @@
           serviceAccountName: zookeeper
           securityContext: {runAsUser: 2000, fsGroup: 2000}
           template: {spec: {containers: [{name: zookeeper, env: [{name: TEAM, value: shop}]}]}}
+    - set: {commonMetadata: {labels: {team: shop}, annotations: {example.com/owner: shop}}}
     - set: {stopped: true}
       outcome: {reports: all members are stopped}
     - set: {sasl: {clients: Accepted}}

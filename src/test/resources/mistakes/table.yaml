@@ -131,6 +131,8 @@ setups:
       - {field: networkPolicy.clients, right: [{podSelector: {}}], wrong: [{podSelector: {matchLabels: {app: kafak}}}], outcome: works}
       - {field: networkPolicy.members, right: [{ipBlock: {cidr: 10.0.0.0/16}}], wrong: [{ipBlock: {cidr: 10.1.0.0/16}}], outcome: works}
       - {field: networkPolicy.monitoring, right: [{namespaceSelector: {}}], wrong: [{podSelector: {}}], outcome: works}
+      - {field: commonMetadata.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
+      - {field: commonMetadata.annotations, right: {example.com/owner: shop}, wrong: {example.com/onwer: shop}, outcome: works}
       - {field: pod.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: pod.annotations, right: {example.com/scrape: "true"}, wrong: {example.com/scrap: "true"}, outcome: works}
       - {field: pod.imagePullSecrets, right: [{name: registry}], wrong: [{name: regsitry}], outcome: works}

@@ -27,6 +27,5 @@ spec:
   selector:
     app.kubernetes.io/component: "server"
     app.kubernetes.io/managed-by: "quorate"
-    app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
   type: "LoadBalancer"

@@ -2,6 +2,8 @@
 apiVersion: "v1"
 kind: "ConfigMap"
 metadata:
+  annotations:
+    reloader.stakater.com/ignore: "true"
   labels:
     app.kubernetes.io/component: "server"
     app.kubernetes.io/managed-by: "quorate"

@@ -2,6 +2,8 @@
 apiVersion: "policy/v1"
 kind: "PodDisruptionBudget"
 metadata:
+  annotations:
+    zookeeper.quorate.dev/max-unavailable: "1"
   labels:
     app.kubernetes.io/component: "server"
     app.kubernetes.io/managed-by: "quorate"

@@ -24,7 +24,6 @@ spec:
   selector:
     app.kubernetes.io/component: "server"
     app.kubernetes.io/managed-by: "quorate"
-    app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
     zookeeper.quorate.dev/formed: "true"
   type: "ClusterIP"

@@ -22,6 +22,8 @@ spec:
     port: 2181
     protocol: "TCP"
   selector:
+    app.kubernetes.io/component: "server"
     app.kubernetes.io/managed-by: "quorate"
+    app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
     zookeeper.quorate.dev/role: "observer"

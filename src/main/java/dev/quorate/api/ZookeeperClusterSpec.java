@@ -130,6 +130,10 @@ public record ZookeeperClusterSpec(
     @JsonPropertyDescription("Settings of the members' pods, such as resources and scheduling.")
         PodSettingsSpec pod,
     @JsonPropertyDescription(
+            "Labels and annotations of every object that the operator creates for this ensemble,"
+                + " including pods and PVCs. More specific fields, such as pod.labels, win.")
+        CommonMetadataSpec commonMetadata,
+    @JsonPropertyDescription(
             "Controls when changes are rolled out: pause, canary, maintenance windows and"
                 + " manual approval.")
         RolloutSpec rollout,
@@ -304,6 +308,64 @@ public record ZookeeperClusterSpec(
         unreadable);
   }
 
+  /**
+   * Creates a spec without common labels and annotations.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public ZookeeperClusterSpec(
+      String version,
+      String image,
+      Integer replicas,
+      ObserversSpec observers,
+      Map<String, String> config,
+      JvmSpec jvm,
+      LoggingSpec logging,
+      StorageSpec storage,
+      ClientServiceSpec clientService,
+      TlsSpec tls,
+      SaslSpec sasl,
+      NetworkPolicySpec networkPolicy,
+      ApplicationsSpec applications,
+      RestoreSpec restoreFrom,
+      AdoptSpec adopt,
+      MigrationSpec migrateFrom,
+      Integer firstServerId,
+      PodSettingsSpec pod,
+      RolloutSpec rollout,
+      DiagnosisSpec diagnosis,
+      Boolean paused,
+      Boolean stopped,
+      List<String> unreadable) {
+    this(
+        version,
+        image,
+        replicas,
+        observers,
+        config,
+        jvm,
+        logging,
+        storage,
+        clientService,
+        tls,
+        sasl,
+        networkPolicy,
+        applications,
+        restoreFrom,
+        adopt,
+        migrateFrom,
+        firstServerId,
+        pod,
+        null,
+        rollout,
+        diagnosis,
+        paused,
+        stopped,
+        unreadable);
+  }
+
   /** Returns a copy that lists the values that could not be read. */
   ZookeeperClusterSpec withUnreadable(List<String> values) {
     return new ZookeeperClusterSpec(
@@ -325,6 +387,7 @@ public record ZookeeperClusterSpec(
         migrateFrom,
         firstServerId,
         pod,
+        commonMetadata,
         rollout,
         diagnosis,
         paused,

@@ -22,6 +22,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -247,7 +248,11 @@ final class UserSecretWriter {
     var data = secretData(user, existing, ensemble, credentials);
     var annotations = new TreeMap<>(credentials.annotations());
     annotations.putAll(revocation.toAnnotations());
-    write(user, existing, data, annotations);
+    write(
+        user,
+        existing,
+        data,
+        OwnedObjectMetadata.metadata(user, Labels.USER, annotations, ensemble.ensemble()));
     if (UserIdentity.isCertificate(credentials.userIdentity().currentLogin())) {
       index.putIssueTime(ResourceID.fromResource(user), LoginHistory.parseChangedAt(annotations));
     }
@@ -475,8 +480,7 @@ final class UserSecretWriter {
       ZookeeperUser user,
       Optional<Secret> existing,
       SortedMap<String, String> data,
-      SortedMap<String, String> annotations) {
-    var metadata = OwnedObjectMetadata.metadata(user, Labels.USER, annotations);
+      ObjectMeta metadata) {
     var writer = new ObjectWriter(client);
     if (existing.isPresent()) {
       if (data.equals(existing.get().getData())

@@ -107,7 +107,8 @@ record ZnodeConfigMaps(KubernetesClient client) {
             annotations.put(key, text);
           }
         });
-    var metadata = OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations);
+    var metadata =
+        OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations, ensemble.ensemble());
     var data = ConnectionDetails.entries(ensemble.ensemble(), ensemble.topology(), path);
     var writer = new ObjectWriter(client);
     var existing = current.configMap();

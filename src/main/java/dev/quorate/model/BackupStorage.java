@@ -50,6 +50,15 @@ public record BackupStorage(
       return new PodIdentity(Optional.of(name), labels, annotations, placement);
     }
 
+    /** Returns a copy that also has the ensemble's labels and annotations. Its own values win. */
+    public PodIdentity withDefaults(CommonMetadata common) {
+      return new PodIdentity(
+          serviceAccount,
+          common.labelsWith(labels),
+          common.annotationsWith(annotations),
+          placement);
+    }
+
     /** Returns only the labels and the annotations. */
     public PodIdentity onlyMetadata() {
       return new PodIdentity(Optional.empty(), labels, annotations, Placement.INHERITED);

@@ -29,7 +29,8 @@ public record Ensemble(
     PodSettings pod,
     ChangeControl changeControl,
     Diagnosis diagnosis,
-    AuthSettings auth) {
+    AuthSettings auth,
+    CommonMetadata commonMetadata) {
   public static final int MAX_VOTERS = 9;
   public static final String ALL_NAMESPACES = "*";
 
@@ -224,7 +225,8 @@ public record Ensemble(
         pod,
         changeControl,
         diagnosis,
-        auth);
+        auth,
+        commonMetadata);
   }
 
   /**
@@ -245,7 +247,8 @@ public record Ensemble(
         pod,
         changeControl.withoutDelays(),
         diagnosis,
-        auth.withoutDelays());
+        auth.withoutDelays(),
+        commonMetadata);
   }
 
   /**

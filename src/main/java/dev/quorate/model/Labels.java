@@ -38,6 +38,20 @@ public final class Labels {
   /** The label in which a StatefulSet stores the name of each pod. */
   public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
+  /** The label in which a StatefulSet stores the revision of its template for each pod. */
+  public static final String CONTROLLER_REVISION_HASH = "controller-revision-hash";
+
+  // Annotations of the objects of an ensemble
+
+  /** The record of {@link CommonMetadata}. */
+  public static final String COMMON_METADATA = GROUP + "/common-metadata";
+
+  /** PDB annotation: the value that the operator has applied, before any mutating webhook. */
+  public static final String MAX_UNAVAILABLE = GROUP + "/max-unavailable";
+
+  /** {@code "true"} keeps Stakater's Reloader from restarting the pods that mount the object. */
+  public static final String RELOADER_IGNORE = "reloader.stakater.com/ignore";
+
   // ZookeeperCluster
 
   /** Annotation on the cluster resource: a new value triggers a rolling restart. */

@@ -97,6 +97,18 @@ public record ResourceNames(
     return cluster + "-membership";
   }
 
+  /** Whether this is the name of a ConfigMap or Secret that the operator writes for the members. */
+  public boolean isMountedByMembers(String name) {
+    return name.startsWith(revisionConfigMapPrefix())
+        || List.of(
+                membershipConfigMap(),
+                superuserSecret(),
+                tlsSecret(),
+                saslUsersSecret(),
+                credentialsSecret())
+            .contains(name);
+  }
+
   /** The history of the requests that discard data. It exists after the first such request. */
   public String requestsConfigMap() {
     return cluster + "-requests";

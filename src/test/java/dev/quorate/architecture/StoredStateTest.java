@@ -213,7 +213,8 @@ class StoredStateTest {
   /** The constants without a prefix are values, not keys. */
   private static Map<String, String> metadataKeys() throws IllegalAccessException {
     var keys = constants(Labels.class);
-    keys.values().removeIf(value -> !value.contains("/"));
+    keys.values()
+        .removeIf(value -> !value.contains("/") && !value.equals(Labels.CONTROLLER_REVISION_HASH));
     return keys;
   }
 

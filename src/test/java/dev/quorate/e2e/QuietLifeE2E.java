@@ -21,11 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes one ensemble through a healthy life under client load. Quorate must report no warning event
- * or problem, and log no warning or error. The test fails at the end, with everything that it
- * found.
+ * Takes one ensemble through a healthy life under client load, in a {@link StrictCluster}. Quorate
+ * must report no warning event or problem, and log no warning or error. The test fails at the end,
+ * with everything that it found.
  */
 @Tag("node")
 class QuietLifeE2E extends NodeTestBase {
@@ -34,6 +35,10 @@ class QuietLifeE2E extends NodeTestBase {
 
   /** The only step in which the current operator does not run, and so the only one not judged. */
   private static final String ROLLBACK = "rollback to the newest release";
+
+  private static final String DELETION = "namespace deletion";
+
+  private static final String LABELS = "{\"labels\":{\"team\":\"data\"}}";
 
   /** Only warnings about the spec and signs of a slow machine may be listed here. */
   private static final List<Pattern> EXCEPTIONS =
@@ -47,14 +52,20 @@ class QuietLifeE2E extends NodeTestBase {
               "\\b(SlowLogDisk|SlowReads|SlowWrites|SlowElection|SlowSync|ProbeSlow|LongPauses): "));
 
   @AutoClose private NoiseRecorder recorder;
+  @AutoClose private StrictCluster strict;
+  private Path operatorManifest;
   private TestReporter reporter;
 
   @Test
-  void healthyLifeIsQuiet(TestReporter testReporter) throws IOException {
+  void healthyLifeIsQuiet(TestReporter testReporter, @TempDir Path folder) throws IOException {
     var release = newestRelease();
     reporter = testReporter;
     setUpInNamespace(NAMESPACE);
-    // Pods that an earlier run has left may run a different build with the same tag.
+    strict = new StrictCluster(cluster, List.of(NAMESPACE, cluster.operatorNamespace()));
+    operatorManifest = strict.renderOperator(folder);
+    env.operator().upgrade(operatorManifest);
+    strict.enforce();
+    // The operator's pods must be admitted too.
     env.operator().restart();
     recorder = new NoiseRecorder(cluster, NAMESPACE);
 
@@ -76,6 +87,7 @@ class QuietLifeE2E extends NodeTestBase {
     step("creation", this::createEnsemble);
     step("user", this::addUser);
     step("backup", this::takeBackup);
+    step("restore check", this::checkRestore);
     step("settings", () -> change("{\"config\":{\"maxClientCnxns\":\"200\"}}", 1));
     step("scaling up", () -> change("{\"replicas\":5}", 0));
     step("scaling down", () -> change("{\"replicas\":3}", 0));
@@ -86,18 +98,37 @@ class QuietLifeE2E extends NodeTestBase {
     step("operator upgrade", () -> upgradeOperator(currentFiles));
     assertThat(zk.podFingerprints()).as("the member pods after the upgrade").isEqualTo(pods);
     load.assertGuaranteesKept(reporter);
-    step("namespace deletion", () -> cluster.kubectl("delete", "namespace", NAMESPACE));
+    step(DELETION, () -> cluster.kubectl("delete", "namespace", NAMESPACE));
   }
 
   private void step(String name, Executable action) throws Throwable {
     var start = Instant.now();
     recorder.beginStep(name);
     action.execute();
+    if (!name.equals(ROLLBACK) && !name.equals(DELETION)) {
+      awaitRolledOutStatefulSet();
+    }
     reporter.publishEntry(name, formatElapsed(start));
   }
 
+  /** Otherwise the default alert KubeStatefulSetUpdateNotRolledOut becomes pending. */
+  private void awaitRolledOutStatefulSet() {
+    await(() -> {
+      var set =
+          cluster.client().apps().statefulSets().inNamespace(NAMESPACE).withName("zk").require();
+      assertThat(set.getStatus().getObservedGeneration())
+          .isEqualTo(set.getMetadata().getGeneration());
+      assertThat(set.getStatus().getUpdatedReplicas()).isEqualTo(set.getSpec().getReplicas());
+    });
+  }
+
   private void createEnsemble() throws Exception {
-    zk.apply(TestEnvironment.threeMemberManifest());
+    zk.apply(
+        TestEnvironment.threeMemberManifest()
+            .replace(
+                "\nspec:\n",
+                "\n  labels: {team: data}\nspec:\n  commonMetadata: %s\n".formatted(LABELS))
+            .replace("      limits:\n", "      limits:\n        cpu: 2\n"));
     zk.awaitReady();
     load = ClientLoad.start(zk::addresses, PAUSE_BETWEEN_WRITES);
   }
@@ -107,12 +138,12 @@ class QuietLifeE2E extends NodeTestBase {
         """
         apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperUser
-        metadata: {name: orders}
+        metadata: {name: orders, labels: {team: data}}
         spec: {clusterRef: {name: zk}, type: Password}
         ---
         apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperZnode
-        metadata: {name: orders}
+        metadata: {name: orders, labels: {team: data}}
         spec: {clusterRef: {name: zk}, owner: orders}
         """);
     awaitReady("zkuser/orders");
@@ -125,12 +156,12 @@ class QuietLifeE2E extends NodeTestBase {
         """
         apiVersion: v1
         kind: PersistentVolumeClaim
-        metadata: {name: backups}
+        metadata: {name: backups, labels: {team: data}}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
         ---
         apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
-        metadata: {name: first}
+        metadata: {name: first, labels: {team: data}}
         spec: {clusterRef: {name: zk}, storage: {claimName: backups}}
         """);
     awaitReady("zkbackup/first");
@@ -138,10 +169,21 @@ class QuietLifeE2E extends NodeTestBase {
         """
         apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackupSchedule
-        metadata: {name: nightly}
+        metadata: {name: nightly, labels: {team: data}}
         spec: {clusterRef: {name: zk}, schedule: "0 3 * * *", continuous: true, storage: {claimName: backups}}
         """);
     awaitReady("zkschedule/nightly");
+  }
+
+  private void checkRestore() {
+    zk.apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperRestore
+        metadata: {name: check, labels: {team: data}}
+        spec: {clusterRef: {name: zk}, mode: Check, storage: {claimName: backups}, check: {memoryMebibytes: 256}}
+        """);
+    awaitReady("zookeeperrestore/check");
   }
 
   private void enableTls() {
@@ -161,19 +203,26 @@ class QuietLifeE2E extends NodeTestBase {
     zk.awaitReady();
   }
 
-  /** Afterwards, all objects are as that release writes them. */
+  /**
+   * Afterwards, all objects are as that release writes them. It lacks {@code commonMetadata}, so
+   * the members keep their labels through the more specific fields.
+   */
   private void rollBackOperator(Path release) {
+    change("{\"pod\":%s,\"storage\":{\"data\":%s}}".formatted(LABELS, LABELS), 0);
+    strict.exempt();
     env.operator().upgrade(release);
     zk.awaitReconciliation();
   }
 
   /** An edit of the spec would hide a false ObjectRepaired, so the files come first. */
   private void upgradeOperator(Map<String, String> currentFiles) {
-    env.operator().upgrade(Path.of("deploy/install.yaml"));
+    env.operator().upgrade(operatorManifest);
     await(
         "the pod template has the current scripts",
         () -> filesOfPodTemplate().equals(currentFiles));
     zk.awaitReconciliation();
+    change("{\"commonMetadata\":%s}".formatted(LABELS), 0);
+    strict.enforce();
     awaitReady("zkschedule/nightly");
   }
 

@@ -32,6 +32,11 @@ interface UnmodelledWrites extends ClusterWriter {
   }
 
   @Override
+  default WriteResult updateMetadata(Action.UpdateMetadata action) {
+    throw new AssertionError("the simulation has no labels and annotations");
+  }
+
+  @Override
   default WriteResult updatePvc(Action.UpdatePvc action) {
     throw new AssertionError("the simulation has no PVC settings");
   }

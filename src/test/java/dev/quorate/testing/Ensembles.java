@@ -8,6 +8,7 @@ import dev.quorate.model.Adoption;
 import dev.quorate.model.ApprovalSettings;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.ClientServiceSettings;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.JvmSettings;
@@ -298,7 +299,8 @@ public final class Ensembles {
         pod,
         new Ensemble.ChangeControl(rollout, paused, approvalSettings),
         new Ensemble.Diagnosis(thresholds, probeInterval),
-        auth);
+        auth,
+        CommonMetadata.NONE);
   }
 
   /**

@@ -101,6 +101,8 @@ public final class LiveObjectBuilder {
         /* staleAddressUser= */ Optional.empty(),
         flags,
         storageRequest,
-        serverConfig);
+        serverConfig,
+        /* commonMetadata= */ Optional.empty(),
+        /* controllerRevision= */ Optional.empty());
   }
 }

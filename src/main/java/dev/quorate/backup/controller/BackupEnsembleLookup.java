@@ -7,6 +7,7 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.ResourceNames;
@@ -28,6 +29,14 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
             .<Result>map(Result.Found::new)
             .orElse(result)
         : result;
+  }
+
+  /** Returns what the objects that are created for the ensemble get from its spec. */
+  CommonMetadata commonMetadata(HasMetadata resource, ClusterReferenceSpec reference) {
+    return ensembles
+        .findCached(resource, reference)
+        .map(cached -> cached.ensemble().commonMetadata())
+        .orElse(CommonMetadata.NONE);
   }
 
   Optional<ConditionValue> findAccessDenial(HasMetadata resource, ClusterReferenceSpec reference) {

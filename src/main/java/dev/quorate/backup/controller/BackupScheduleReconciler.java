@@ -257,12 +257,14 @@ record BackupScheduleReconciler(
   private Optional<ConditionValue> createBackup(String name, ZookeeperBackupSchedule schedule) {
     var spec = schedule.getSpec();
     var backup = new ZookeeperBackup();
-    backup.setMetadata(
+    var metadata =
         new ObjectMetaBuilder()
             .withNamespace(schedule.getMetadata().getNamespace())
             .withName(name)
             .withLabels(Map.of(Labels.SCHEDULE, schedule.getMetadata().getName()))
-            .build());
+            .build();
+    backup.setMetadata(
+        logArchivePods.ensembles().commonMetadata(schedule, spec.clusterRef()).addTo(metadata));
     backup.setSpec(new ZookeeperBackupSpec(spec.clusterRef(), spec.storage(), null));
     try {
       logArchivePods.writer().createIfAbsent(backup);

@@ -29,6 +29,16 @@ public final class CertManagerCertificate {
     return certificate;
   }
 
+  private static Map<String, Object> secretTemplate(Ensemble ensemble) {
+    var common = ensemble.commonMetadata();
+    var template = new TreeMap<String, Object>();
+    template.put("labels", common.labelsWith(Labels.commonLabels(ensemble.names().cluster())));
+    if (!common.annotations().isEmpty()) {
+      template.put("annotations", common.annotations());
+    }
+    return template;
+  }
+
   private static Map<String, Object> spec(
       Ensemble ensemble, ResourceNames resourceNames, Issuer issuer) {
     var options = issuer.request();
@@ -38,7 +48,7 @@ public final class CertManagerCertificate {
             : CertificateHostNames.fullyQualified(ensemble);
     var spec = new TreeMap<String, Object>();
     spec.put("secretName", resourceNames.serverCertificate());
-    spec.put("secretTemplate", Map.of("labels", Labels.commonLabels(resourceNames.cluster())));
+    spec.put("secretTemplate", secretTemplate(ensemble));
     options.commonName().ifPresent(name -> spec.put("commonName", name));
     spec.put("dnsNames", hosts.stream().filter(host -> !HostName.isIpAddress(host)).toList());
     spec.put("ipAddresses", hosts.stream().filter(HostName::isIpAddress).toList());

@@ -51,12 +51,13 @@ final class ClientServices {
     var annotations = template.getMetadata().getAnnotations();
     var labels = new TreeMap<>(template.getMetadata().getLabels());
     labels.putAll(Labels.commonLabels(ensemble.names().cluster()));
+    var metadata =
+        ObjectMetadata.withoutCommonMetadata(ensemble, name)
+            .withAnnotations(annotations.isEmpty() ? null : annotations)
+            .withLabels(labels)
+            .build();
     return new ServiceBuilder(template)
-        .withMetadata(
-            ObjectMetadata.builder(ensemble, name)
-                .withAnnotations(annotations.isEmpty() ? null : annotations)
-                .withLabels(labels)
-                .build())
+        .withMetadata(ensemble.commonMetadata().addTo(metadata))
         .editSpec()
         .withSelector(selector(ensemble, topology))
         .withPorts(HeadlessService.ports(List.of(ServerPort.CLIENT), ensemble, topology))
@@ -64,8 +65,13 @@ final class ClientServices {
         .build();
   }
 
+  /**
+   * Selects the same pods as the members' Services, but with different labels, because some
+   * admission policies reject two Services with the same selector.
+   */
   private static Map<String, String> selector(Ensemble ensemble, Topology topology) {
     var selector = new TreeMap<>(Labels.commonLabels(ensemble.names().cluster()));
+    selector.remove(Labels.NAME);
     if (!topology.formed()) {
       selector.put(Labels.FORMED, "true");
     }

@@ -229,7 +229,11 @@ public record DesiredResources(
    */
   private static PodDisruptionBudget buildVotersPdb(Ensemble ensemble, Topology topology) {
     return new PodDisruptionBudgetBuilder()
-        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().pdb()))
+        .withMetadata(
+            ObjectMetadata.builder(ensemble, ensemble.names().pdb())
+                .addToAnnotations(
+                    Labels.MAX_UNAVAILABLE, Integer.toString(topology.maxUnavailable()))
+                .build())
         .withNewSpec()
         .withNewMaxUnavailable(topology.maxUnavailable())
         .withNewSelector()
@@ -253,10 +257,15 @@ public record DesiredResources(
 
   private static Service buildAdoptedService(Ensemble ensemble, String name) {
     var ports = ensemble.access().clientService().adoptedPorts();
+    var selector = new TreeMap<>(Labels.roleSelector(ensemble.names().cluster(), Role.VOTER));
+    // Some admission policies reject equal selectors, and most sources have two Services.
+    if (ensemble.names().origin().previousServices().getFirst().equals(name)) {
+      selector.remove(Labels.MANAGED_BY);
+    }
     return new ServiceBuilder()
         .withMetadata(ObjectMetadata.of(ensemble, name))
         .withNewSpec()
-        .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.VOTER))
+        .withSelector(selector)
         .addNewPort()
         .withPort(ports.getOrDefault(name, ServerLine.CLIENT_PORT))
         .withProtocol(ServerPort.PROTOCOL)

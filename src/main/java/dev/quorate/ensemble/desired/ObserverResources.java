@@ -38,11 +38,12 @@ public record ObserverResources(StatefulSet statefulSet, Service clientService, 
         pods.revision());
   }
 
+  /** Has more labels than it needs, because the headless Service may select only the observers. */
   private static Service clientService(Ensemble ensemble, Topology topology) {
     return new ServiceBuilder()
         .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().observerClientService()))
         .withNewSpec()
-        .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.OBSERVER))
+        .withSelector(Labels.memberLabels(ensemble.names().cluster(), Role.OBSERVER))
         .withPorts(HeadlessService.ports(List.of(ServerPort.CLIENT), ensemble, topology))
         .endSpec()
         .build();

@@ -70,6 +70,7 @@ final class RevisionInputCollector {
   private void addPod() {
     var pod = ensemble.pod();
     addFields(RevisionInputs.POD_PREFIX, pod.spec());
+    addFields("spec.commonMetadata.", ensemble.commonMetadata());
     add(
         RevisionInputs.OPERATOR_DEFAULTS,
         List.of(

@@ -19,6 +19,8 @@ final class ActionDescription {
       case Action.AnnotatePvc a -> "annotate PVC " + a.pvc();
       case Action.UpdatePvc u ->
           "update the labels, annotations and VolumeAttributesClass of PVC " + u.pvc();
+      case Action.UpdateMetadata u ->
+          "update the labels and annotations of %s %s".formatted(u.kind(), u.name());
       case Action.SaveForRollback _ -> "save the previous StatefulSet and Services for a rollback";
       case Action.AdoptObject t ->
           "label %s %s as managed by the operator".formatted(t.kind(), t.name());

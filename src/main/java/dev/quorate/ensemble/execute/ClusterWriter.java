@@ -25,6 +25,8 @@ public interface ClusterWriter {
 
   WriteResult updatePvc(Action.UpdatePvc action);
 
+  WriteResult updateMetadata(Action.UpdateMetadata action);
+
   WriteResult saveForRollback(Action.SaveForRollback action);
 
   WriteResult adopt(Action.AdoptObject action);

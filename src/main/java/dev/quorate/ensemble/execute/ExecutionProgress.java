@@ -76,6 +76,9 @@ final class ExecutionProgress {
       }
       return;
     }
+    if (action instanceof Action.UpdateMetadata update && update.isOptional()) {
+      return;
+    }
     if (action.isDisruptive()) {
       failed.add(failure);
     } else if (canContinue) {

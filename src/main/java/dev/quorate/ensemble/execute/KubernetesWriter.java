@@ -178,6 +178,11 @@ final class KubernetesWriter implements ClusterWriter {
   }
 
   @Override
+  public WriteResult updateMetadata(Action.UpdateMetadata action) {
+    return attempts.run(action, () -> new ObjectAdopter(client, ensemble).update(action));
+  }
+
+  @Override
   public WriteResult saveForRollback(Action.SaveForRollback action) {
     return attempts.run(
         action, () -> new RollbackSecretWriter(client, ensemble).save(action.statefulSetUid()));

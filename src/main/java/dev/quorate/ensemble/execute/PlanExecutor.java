@@ -98,6 +98,7 @@ public final class PlanExecutor {
       case Action.AdvanceCaRotation change -> writer.rotateCas(change);
       case Action.AnnotatePvc annotate -> writer.annotatePvc(annotate);
       case Action.UpdatePvc update -> writer.updatePvc(update);
+      case Action.UpdateMetadata update -> writer.updateMetadata(update);
       case Action.SaveForRollback save -> writer.saveForRollback(save);
       case Action.AdoptObject take -> writer.adopt(take);
       case Action.AnswerBootstrap answer -> writer.answerBootstrap(answer);

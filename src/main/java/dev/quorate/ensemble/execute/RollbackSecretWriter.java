@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -42,7 +41,8 @@ record RollbackSecretWriter(KubernetesClient client, Ensemble ensemble) {
         new SecretBuilder()
             .withMetadata(
                 ObjectMetadata.builder(ensemble, name)
-                    .withLabels(Map.of()) // keeps it out of the informer's cache
+                    // Without the operator's labels, it stays out of the informer's cache.
+                    .withLabels(ensemble.commonMetadata().labels())
                     .addToAnnotations(Labels.STATEFULSET_UID, statefulSetUid)
                     .build())
             .addToData(RecordKeys.OBJECTS_JSON, Base64.getEncoder().encodeToString(json))

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ServerConfig;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
@@ -121,7 +123,24 @@ public final class LiveObjects {
         object instanceof PersistentVolumeClaim pvc ? storageRequest(pvc) : Optional.empty(),
         object instanceof ConfigMap configMap
             ? ServerConfig.parse(configMap.getData())
-            : Optional.empty());
+            : Optional.empty(),
+        isMountable(object) ? Optional.of(CommonMetadata.recordedOn(meta)) : Optional.empty(),
+        controllerRevision(object));
+  }
+
+  private static boolean isMountable(HasMetadata object) {
+    return object instanceof Secret || object instanceof ConfigMap;
+  }
+
+  private static Optional<String> controllerRevision(HasMetadata object) {
+    return switch (object) {
+      case Pod pod ->
+          Optional.ofNullable(
+              NullSafe.labels(pod.getMetadata()).get(Labels.CONTROLLER_REVISION_HASH));
+      case StatefulSet set ->
+          Optional.ofNullable(set.getStatus()).map(status -> status.getUpdateRevision());
+      default -> Optional.empty();
+    };
   }
 
   private static Optional<Quantity> storageRequest(PersistentVolumeClaim pvc) {
@@ -140,8 +159,14 @@ public final class LiveObjects {
       case StatefulSet set -> statefulSetFlags(set);
       case Pod pod when NullSafe.labels(pod.getMetadata()).containsKey(Labels.LOG_OF) ->
           Set.of(LiveObject.Flag.ARCHIVES_LOG);
-      default -> Set.of();
+      default ->
+          isVisibleToReloader(object) ? Set.of(LiveObject.Flag.VISIBLE_TO_RELOADER) : Set.of();
     };
+  }
+
+  private static boolean isVisibleToReloader(HasMetadata object) {
+    return isMountable(object)
+        && !NullSafe.annotations(object.getMetadata()).containsKey(Labels.RELOADER_IGNORE);
   }
 
   private static Set<LiveObject.Flag> statefulSetFlags(StatefulSet set) {

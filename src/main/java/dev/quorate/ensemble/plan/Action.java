@@ -82,6 +82,21 @@ public sealed interface Action permits Action.Disruptive, Action.NonDisruptive {
   record UpdatePvc(String pvc, String uid, PvcSettings from, PvcSettings to)
       implements NonDisruptive {}
 
+  /**
+   * Changes labels and annotations of a pod, Secret or ConfigMap that the operator does not apply.
+   *
+   * @param labels the new values; null removes a key, also in {@code annotations}
+   * @param isOptional whether the spec is in effect without this change
+   */
+  record UpdateMetadata(
+      String kind,
+      String name,
+      String uid,
+      Map<String, String> labels,
+      Map<String, String> annotations,
+      boolean isOptional)
+      implements NonDisruptive {}
+
   /** Saves the objects that an adoption is about to change, for a rollback. */
   record SaveForRollback(String statefulSetUid) implements NonDisruptive {}
 

@@ -52,6 +52,7 @@ public record ActionPrerequisites(
           Action.AutoExpandPvc _,
           Action.AnnotatePvc _,
           Action.UpdatePvc _,
+          Action.UpdateMetadata _,
           Action.RetryStart _ ->
           true;
       case Action.Apply(var object) ->
@@ -89,6 +90,7 @@ public record ActionPrerequisites(
           Action.RetryStart _,
           Action.SaveForRollback _,
           Action.UpdatePvc _,
+          Action.UpdateMetadata _,
           Action.Disruptive _ ->
           false;
     };

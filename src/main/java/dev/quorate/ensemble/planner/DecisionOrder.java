@@ -94,7 +94,8 @@ import java.util.function.Function;
  *
  * <p>{@link RoutineActions}, {@code AutomaticExpansion} and {@code EvictionPause} disturb no
  * member, so no gate holds them back. Only the deletion of PVCs, old ConfigMaps and the Services of
- * former voters waits until no rule acts or waits.
+ * former voters waits until no rule acts or waits, and {@link MetadataUpdates} wait until no rule
+ * acts.
  */
 final class DecisionOrder {
   private static final Set<Reason> SCALING = Set.of(Reason.ADDING_MEMBER, Reason.REMOVING_MEMBER);

@@ -139,11 +139,13 @@ record PlanBuilder(
       case RuleResult.NotApplicable _ -> {
         actions.addAll(RoutineActions.pruneActions(input));
         RoutineActions.deleteVolumes(input).ifPresent(actions::add);
+        actions.addAll(new MetadataUpdates(input).actions());
         yield build(outcome, readyStage(), actions, List.of(), desired, intervals.steadyState());
       }
       case RuleResult.Report(Stage stage, List<Blocker> blockers) -> {
         actions.addAll(RoutineActions.pruneActions(input));
         RoutineActions.deleteVolumes(input).ifPresent(actions::add);
+        actions.addAll(new MetadataUpdates(input).actions());
         yield build(outcome, stage, actions, blockers, desired, intervals.steadyState());
       }
       case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
@@ -156,11 +158,14 @@ record PlanBuilder(
             .filter(b -> !all.contains(b))
             .forEach(all::add);
         PodStartRetry.of(input).forEach(actions::add);
+        actions.addAll(new MetadataUpdates(input).actions());
         yield build(outcome, stage, actions, all, desired, intervals.busy());
       }
-      case RuleResult.Held(Stage stage, List<Blocker> blockers, Instant until) ->
-          build(
-              outcome, stage, actions, blockers, desired, intervals.delayUntil(state.now(), until));
+      case RuleResult.Held(Stage stage, List<Blocker> blockers, Instant until) -> {
+        actions.addAll(new MetadataUpdates(input).actions());
+        yield build(
+            outcome, stage, actions, blockers, desired, intervals.delayUntil(state.now(), until));
+      }
       case RuleResult.Act(Stage stage, Action action) -> {
         // A repair does not wait for optional objects.
         List<Action> optional = new ArrayList<>(actions);

@@ -165,13 +165,13 @@ final class RoutineActions {
         .map(o -> new Action.AdoptObject(o.kind(), o.name(), o.uid(), Map.of(), Set.of()));
   }
 
-  private static boolean isDesired(PlanInput input, LiveObject object) {
+  static boolean isDesired(PlanInput input, LiveObject object) {
     return input.desired().inApplyOrder().stream()
         .anyMatch(o ->
             o.getKind().equals(object.kind()) && o.getMetadata().getName().equals(object.name()));
   }
 
-  private static boolean isRevisionConfigMap(PlanInput input, LiveObject object) {
+  static boolean isRevisionConfigMap(PlanInput input, LiveObject object) {
     return object.kind().equals("ConfigMap")
         && object.name().startsWith(input.names().revisionConfigMapPrefix());
   }
@@ -286,7 +286,7 @@ final class RoutineActions {
         .map(o -> new Action.Prune(o.kind(), o.name(), o.uid()));
   }
 
-  private static boolean isOwnedByCluster(PlanInput input, LiveObject object) {
+  static boolean isOwnedByCluster(PlanInput input, LiveObject object) {
     return object.controllerUid().equals(Optional.of(input.ensemble().owner().uid()))
         && !object.terminating();
   }

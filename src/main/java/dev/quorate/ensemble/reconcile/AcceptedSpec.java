@@ -40,7 +40,7 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
   /** The parts of a resource that decide neither who can connect nor which members exist. */
   private static final Pattern DISPENSABLE =
       Pattern.compile(
-          "(metadata\\.annotations|spec\\.(version|image|config|jvm|logging|pod|observers\\.pod|rollout|diagnosis|networkPolicy|restoreFrom))\\b");
+          "(metadata\\.annotations|spec\\.(version|image|config|jvm|logging|commonMetadata|pod|observers\\.pod|rollout|diagnosis|networkPolicy|restoreFrom))\\b");
 
   /** The resource with the accepted spec, and the result of its validation. */
   record Found(ZookeeperCluster resource, ValidationResult.Valid valid) {}

@@ -29,10 +29,10 @@ import java.util.stream.Stream;
 
 /**
  * Computes the spec warnings that depend on the live pods, PVCs and certificate of an ensemble,
- * which validation of the spec alone cannot produce. They cover ignored requests on pods, additions
- * to the StatefulSets, PVCs without their VolumeAttributesClass, local volumes that a node
- * autoscaler could delete, external host names that the certificate lacks, and a missing load
- * balancer readiness gate.
+ * which validation of the spec alone cannot produce. They cover a mutated PDB, ignored requests on
+ * pods, additions to the StatefulSets, PVCs without their VolumeAttributesClass, local volumes that
+ * a node autoscaler could delete, external host names that the certificate lacks, and a missing
+ * load balancer readiness gate.
  *
  * @param objects looks up a cached object by kind and name
  */
@@ -58,6 +58,9 @@ record LiveStateWarnings(
   List<SpecWarning> all() {
     var volumes = new LocalVolumeWarnings(ensemble, pvcs());
     return Stream.of(
+            objects
+                .apply("PodDisruptionBudget", ensemble.names().pdb())
+                .flatMap(MutatedPdbWarning::find),
             ignoredRequest(Labels.RESTART, "true"),
             ignoredRequest(Labels.REPLACE, "true"),
             ignoredRequest(Labels.CANARY, Labels.ACCEPTED),

@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.MergePatch;
@@ -67,11 +68,17 @@ record RequestStore(
   }
 
   void write(RequestHistory history) {
-    var metadata = OwnedObjectMetadata.metadata(cluster, names.requestsConfigMap());
+    var metadata =
+        OwnedObjectMetadata.metadata(cluster, names.requestsConfigMap())
+            .withLabels(Labels.commonLabels(names.cluster()))
+            .build();
+    // Requests are recorded before the spec is validated.
+    var common =
+        CommonMetadata.of(cluster.getSpec() == null ? null : cluster.getSpec().commonMetadata());
     new ObjectWriter(client)
         .apply(
             new ConfigMapBuilder()
-                .withMetadata(metadata.withLabels(Labels.commonLabels(names.cluster())).build())
+                .withMetadata(common.addTo(metadata))
                 .addToData(RecordKeys.REQUESTS_JSON, TaskJson.write(history))
                 .build());
   }

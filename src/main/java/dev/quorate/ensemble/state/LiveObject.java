@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.CommonMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,9 @@ import java.util.Set;
  * @param flags the relevant properties of the object's content
  * @param storageRequest the size that a PVC requests
  * @param serverConfig the settings in a configuration ConfigMap
+ * @param commonMetadata what a Secret or ConfigMap has from {@code spec.commonMetadata}
+ * @param controllerRevision the template revision of the StatefulSet controller: for a pod, the one
+ *     in its label; for a StatefulSet, that of its current template
  */
 public record LiveObject(
     String kind,
@@ -34,7 +38,9 @@ public record LiveObject(
     Optional<String> staleAddressUser,
     Set<Flag> flags,
     Optional<Quantity> storageRequest,
-    Optional<ServerConfig> serverConfig) {
+    Optional<ServerConfig> serverConfig,
+    Optional<CommonMetadata> commonMetadata,
+    Optional<String> controllerRevision) {
   /** A fact about the content of an object. */
   public enum Flag {
     /** A PVC is annotated as belonging to a member that has left. */
@@ -46,7 +52,9 @@ public record LiveObject(
     /** A StatefulSet has {@code ordinals.start} above 0. */
     SKIPS_ORDINALS,
     /** A pod archives the transaction log of an ensemble with this name. */
-    ARCHIVES_LOG
+    ARCHIVES_LOG,
+    /** A Secret or ConfigMap lacks the annotation that makes Reloader ignore it. */
+    VISIBLE_TO_RELOADER
   }
 
   public boolean has(Flag flag) {

@@ -129,6 +129,7 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
           Action.CopyCredentials _,
           Action.AnnotatePvc _,
           Action.UpdatePvc _,
+          Action.UpdateMetadata _,
           Action.SaveForRollback _,
           Action.AdoptObject _,
           Action.AnswerBootstrap _,

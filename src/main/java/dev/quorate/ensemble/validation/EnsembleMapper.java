@@ -22,6 +22,7 @@ import dev.quorate.ensemble.validation.rule.MemorySizing;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.ensemble.validation.rule.VersionRules;
 import dev.quorate.model.ApprovalSettings;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JvmSettings;
 import dev.quorate.model.Labels;
@@ -54,6 +55,7 @@ final class EnsembleMapper {
     OperatorDefaults defaults = input.defaults();
     var memory = new MemorySizing(input);
     boolean userAssigned = defaults.assignedUsers().orElse(false);
+    var common = CommonMetadata.of(spec.commonMetadata());
     var resourceNames =
         new ResourceNames(
             SpecValues.orDefault(input.metadata().getNamespace(), "default"),
@@ -70,8 +72,8 @@ final class EnsembleMapper {
             new JvmSettings(memory.heapMebibytes(), spec.jvm().options()),
             loggingSettings(spec.logging())),
         spec.replicas(),
-        observers(spec.observers(), memory, userAssigned),
-        storageSettings(spec.storage()),
+        observers(spec.observers(), memory, userAssigned, common),
+        storageSettings(spec.storage(), common),
         new Ensemble.Access(
             new ClientServiceMapper(spec.clientService(), resourceNames, context.services())
                 .toClientService(spec.replicas()),
@@ -102,7 +104,8 @@ final class EnsembleMapper {
         new Ensemble.Diagnosis(
             new TreeMap<>(spec.diagnosis().thresholds()),
             probeInterval(spec.diagnosis().performanceProbe())),
-        AuthMapper.toAuth(spec, input.metadata()));
+        AuthMapper.toAuth(spec, input.metadata()),
+        common);
   }
 
   private static Optional<NewHistoryRequest> newHistoryRequest(
@@ -163,10 +166,10 @@ final class EnsembleMapper {
   }
 
   private static Ensemble.Observers observers(
-      ObserversSpec spec, MemorySizing memory, boolean userAssigned) {
+      ObserversSpec spec, MemorySizing memory, boolean userAssigned, CommonMetadata common) {
     return new Ensemble.Observers(
         spec.replicas(),
-        Optional.ofNullable(spec.storage()).map(EnsembleMapper::storageSettings),
+        Optional.ofNullable(spec.storage()).map(storage -> storageSettings(storage, common)),
         Optional.ofNullable(spec.pod()).map(pod -> podSettings(pod, memory, userAssigned)));
   }
 
@@ -183,26 +186,26 @@ final class EnsembleMapper {
     return new LoggingSettings(spec.level(), spec.format(), new TreeMap<>(spec.loggers()));
   }
 
-  private static StorageSettings storageSettings(StorageSpec spec) {
+  private static StorageSettings storageSettings(StorageSpec spec, CommonMetadata common) {
     return switch (spec.type()) {
       case EPHEMERAL -> new StorageSettings.Ephemeral();
       case PERSISTENT ->
           new StorageSettings.Persistent(
-              volume(spec.data()),
-              Optional.ofNullable(spec.log()).map(EnsembleMapper::volume),
+              volume(spec.data(), common),
+              Optional.ofNullable(spec.log()).map(log -> volume(log, common)),
               new StorageSettings.Retention(
                   spec.retention().whenDeleted(), spec.retention().whenScaled()));
     };
   }
 
-  private static StorageSettings.Volume volume(VolumeSpec spec) {
+  private static StorageSettings.Volume volume(VolumeSpec spec, CommonMetadata common) {
     return new StorageSettings.Volume(
         spec.size(),
         Optional.ofNullable(spec.storageClassName()),
         Optional.ofNullable(spec.maxSize()),
         new PvcSettings(
-            SpecValues.sortedMapOrEmpty(spec.labels()),
-            SpecValues.sortedMapOrEmpty(spec.annotations()),
+            common.labelsWith(spec.labels()),
+            common.annotationsWith(spec.annotations()),
             Optional.ofNullable(spec.volumeAttributesClassName()).filter(name -> !name.isEmpty())));
   }
 

@@ -121,6 +121,7 @@ public record EnsembleValidator(ValidationTables validationTables) {
           SaslRules::checkPreviousClients,
           BackupStorageRules::checkRestoreOfNewCluster,
           MetadataRules::checkServiceMetadata,
+          MetadataRules::checkCommonMetadata,
           PerMemberServiceRules::check,
           MetadataRules::checkPodMetadata,
           PodRules::checkTolerationEffects,

@@ -7,6 +7,7 @@ import static dev.quorate.ensemble.validation.context.SpecValues.sortedMapOrEmpt
 import dev.quorate.api.ApplicationsSpec;
 import dev.quorate.api.ApprovalMode;
 import dev.quorate.api.ClientServiceSpec;
+import dev.quorate.api.CommonMetadataSpec;
 import dev.quorate.api.DiagnosisSpec;
 import dev.quorate.api.JvmSpec;
 import dev.quorate.api.LogFormat;
@@ -80,6 +81,7 @@ final class SpecDefaulter {
         spec.migrateFrom(),
         spec.firstServerId(),
         pod(orEmpty(spec.pod(), PodSettingsSpec.class)),
+        orEmpty(spec.commonMetadata(), CommonMetadataSpec.class),
         rollout(orEmpty(spec.rollout(), RolloutSpec.class)),
         diagnosis(orEmpty(spec.diagnosis(), DiagnosisSpec.class)),
         orDefault(spec.paused(), false),

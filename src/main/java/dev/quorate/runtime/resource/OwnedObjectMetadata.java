@@ -1,6 +1,8 @@
 package dev.quorate.runtime.resource;
 
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -41,12 +43,14 @@ public final class OwnedObjectMetadata {
    * @param label the key of the label whose value is the owner's name
    */
   public static ObjectMeta metadata(
-      HasMetadata owner, String label, Map<String, String> annotations) {
-    return metadata(owner, name(owner))
-        .withLabels(Map.of(label, owner.getMetadata().getName(), Labels.NAME, "zookeeper"))
-        .withAnnotations(annotations)
-        .addToAnnotations(Labels.MADE_FOR, owner.getMetadata().getUid())
-        .build();
+      HasMetadata owner, String label, Map<String, String> annotations, Ensemble ensemble) {
+    var metadata =
+        metadata(owner, name(owner))
+            .withLabels(Map.of(label, owner.getMetadata().getName(), Labels.NAME, "zookeeper"))
+            .withAnnotations(annotations)
+            .addToAnnotations(Labels.MADE_FOR, owner.getMetadata().getUid())
+            .build();
+    return ensemble.commonMetadata().addTo(metadata);
   }
 
   /** Starts the metadata of an object that is garbage-collected with its owner. */
@@ -106,11 +110,13 @@ public final class OwnedObjectMetadata {
   }
 
   /**
-   * Returns whether the object has all desired labels and annotations. Additional ones are ignored.
+   * Returns whether the object has all desired labels and annotations. Additional ones are ignored,
+   * unless they came from {@code spec.commonMetadata}.
    */
   public static boolean hasDesiredMetadata(ObjectMeta desired, ObjectMeta actual) {
     return containsAll(actual.getLabels(), desired.getLabels())
-        && containsAll(actual.getAnnotations(), desired.getAnnotations());
+        && containsAll(actual.getAnnotations(), desired.getAnnotations())
+        && CommonMetadata.recordedOn(actual).equals(CommonMetadata.recordedOn(desired));
   }
 
   private static boolean containsAll(Map<String, String> actual, Map<String, String> desired) {

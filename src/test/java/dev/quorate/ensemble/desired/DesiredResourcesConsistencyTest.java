@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
@@ -79,6 +80,16 @@ class DesiredResourcesConsistencyTest {
             pods.entrySet().containsAll(desired.clientService().getSpec().getSelector().entrySet()))
         .as("clients reach the pods")
         .isEqualTo(golden.topology().formed());
+  }
+
+  /** Some admission policies reject a Service with the selector of another. */
+  @ParameterizedTest
+  @MethodSource("all")
+  void everyServiceHasADifferentSelector(DesiredResourcesCase golden) throws IOException {
+    assertThat(golden.desired().inApplyOrder())
+        .filteredOn(Service.class::isInstance)
+        .map(service -> ((Service) service).getSpec().getSelector())
+        .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest

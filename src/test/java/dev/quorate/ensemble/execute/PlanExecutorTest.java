@@ -80,6 +80,17 @@ class PlanExecutorTest {
   }
 
   @Test
+  void rejectedMetadataIsReportedOnlyIfTheSpecNeedsIt() {
+    writer.result("metadata", new WriteResult.Failed(Reason.API_REFUSED, "403 Forbidden"));
+
+    assertThat(execute(new Action.UpdateMetadata("Pod", "zk-0", "u", Map.of(), Map.of(), true)))
+        .isEmpty();
+    assertThat(
+            execute(new Action.UpdateMetadata("Secret", "zk-ca", "u", Map.of(), Map.of(), false)))
+        .containsExactly("ApiRefused: 403 Forbidden");
+  }
+
+  @Test
   void executionContinuesIfAPerMemberServiceIsRejected() {
     var ensemble = Ensembles.three();
     var desired =
@@ -224,6 +235,11 @@ class PlanExecutorTest {
     @Override
     public WriteResult annotatePvc(Action.AnnotatePvc action) {
       return answer("annotate");
+    }
+
+    @Override
+    public WriteResult updateMetadata(Action.UpdateMetadata action) {
+      return answer("metadata");
     }
 
     @Override

@@ -22,6 +22,7 @@ final class StringLengthLimits {
         "/properties/clientService/properties/loadBalancerSourceRanges/items",
         MAX_LABEL_LENGTH);
     limitLabelsAndAnnotations(spec, "/properties/clientService/properties");
+    limitLabelsAndAnnotations(spec, "/properties/commonMetadata/properties");
     for (String pod : new String[] {"", "/properties/observers"}) {
       String properties = pod + "/properties/pod/properties";
       limitLabelsAndAnnotations(spec, properties);

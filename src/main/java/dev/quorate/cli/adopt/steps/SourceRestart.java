@@ -205,7 +205,7 @@ final class SourceRestart {
 
   private static boolean isOutdated(Pod pod, String revision) {
     return exists(pod)
-        && !revision.equals(pod.getMetadata().getLabels().get("controller-revision-hash"));
+        && !revision.equals(pod.getMetadata().getLabels().get(Labels.CONTROLLER_REVISION_HASH));
   }
 
   /**

@@ -133,7 +133,7 @@ public final class BackupPod {
             .endSpec()
             .build();
     var container = JobProbes.forLogArchiver(pod.getSpec().getContainers().getFirst());
-    var identity = parameters.storage().identity();
+    var identity = JobPod.identity(ensemble, parameters.storage());
     // The first part covers what is archived and where.
     var task = TaskJson.write(task(ensemble, topology, parameters).withoutVolatileFields());
     var revision =
@@ -187,7 +187,7 @@ public final class BackupPod {
             metadata,
             JobPodSpec.of(ensemble, topology, program.image()),
             volumes,
-            parameters.storage().identity());
+            JobPod.identity(ensemble, parameters.storage()));
     return findMemberUsingPvc(ensemble, parameters.storage())
         .map(name ->
             BackupPvcAffinity.withPreferredAffinity(

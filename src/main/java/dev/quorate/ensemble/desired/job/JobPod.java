@@ -7,6 +7,7 @@ import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
 import dev.quorate.ensemble.desired.pod.JobPodSpec;
 import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
@@ -42,6 +43,11 @@ final class JobPod {
             BackupStorageAccess.volumes(storage).stream(),
             Stream.of(MemberVolumes.emptyDir(MemberMount.TMP)))
         .toList();
+  }
+
+  /** Returns what {@code storage.pod} and {@code spec.commonMetadata} add to a pod. */
+  static BackupStorage.PodIdentity identity(Ensemble ensemble, BackupStorage storage) {
+    return storage.identity().withDefaults(ensemble.commonMetadata());
   }
 
   /** Completes a pod that is not restarted, and that Kubernetes stops at a deadline. */

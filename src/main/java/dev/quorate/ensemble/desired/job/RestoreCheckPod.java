@@ -63,10 +63,12 @@ public final class RestoreCheckPod {
         ensemble
             .map(found -> JobPodSpec.of(found, image).edit().withServiceAccountName(null).build())
             .orElseGet(() -> JobPodSpec.withoutEnsemble(image, parameters.hasAssignedUid()));
+    var inherited =
+        ensemble.map(found -> JobPod.identity(found, storage)).orElse(storage.identity());
     var identity =
         Optional.ofNullable(parameters.serviceAccount())
-            .map(storage.identity()::withServiceAccount)
-            .orElse(storage.identity());
+            .map(inherited::withServiceAccount)
+            .orElse(inherited);
     var pod =
         JobPod.standalonePod(
                 container, metadata, spec, JobPod.volumesWithStorage(storage), identity)

@@ -24,7 +24,7 @@ public final class RestoreTrialPod {
   public static Pod of(Ensemble ensemble, RestoreSource restoreSource) {
     var volumes = JobPod.volumesWithStorage(restoreSource.storage());
     var metadata =
-        ObjectMetadata.builder(ensemble, ensemble.names().restoreTrialPod())
+        ObjectMetadata.withoutCommonMetadata(ensemble, ensemble.names().restoreTrialPod())
             .addToLabels(Labels.COMPONENT, "backup")
             .addToAnnotations(Labels.REVISION, revision(ensemble, restoreSource))
             .build();
@@ -34,7 +34,7 @@ public final class RestoreTrialPod {
             metadata,
             memberSpec,
             volumes,
-            identity(restoreSource))
+            identity(ensemble, restoreSource))
         .editSpec()
         .withRestartPolicy("OnFailure")
         .endSpec()
@@ -46,14 +46,15 @@ public final class RestoreTrialPod {
    */
   public static String revision(Ensemble ensemble, RestoreSource restoreSource) {
     return JobPod.fingerprint(
-        identity(restoreSource),
+        identity(ensemble, restoreSource),
         container(ensemble, restoreSource),
         BackupStorageAccess.volumes(restoreSource.storage()));
   }
 
   /** The trial proves nothing unless it has the ServiceAccount and the nodes of the member. */
-  private static BackupStorage.PodIdentity identity(RestoreSource restoreSource) {
-    return restoreSource.storage().identity().onlyMetadata();
+  private static BackupStorage.PodIdentity identity(
+      Ensemble ensemble, RestoreSource restoreSource) {
+    return JobPod.identity(ensemble, restoreSource.storage()).onlyMetadata();
   }
 
   private static Container container(Ensemble ensemble, RestoreSource restoreSource) {

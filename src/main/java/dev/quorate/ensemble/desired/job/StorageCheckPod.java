@@ -27,10 +27,11 @@ public final class StorageCheckPod {
             .withResources(ensemble.pod().resources())
             .build();
     var spec = JobPodSpec.of(ensemble, image);
+    var identity = JobPod.identity(ensemble, storage);
     return JobPod.standalonePod(
-            container, metadata, spec, JobPod.volumesWithStorage(storage), storage.identity())
+            container, metadata, spec, JobPod.volumesWithStorage(storage), identity)
         .editMetadata()
-        .addToAnnotations(Labels.REVISION, JobPod.revision(container, spec, storage.identity()))
+        .addToAnnotations(Labels.REVISION, JobPod.revision(container, spec, identity))
         .endMetadata()
         .editSpec()
         .withRestartPolicy("OnFailure")

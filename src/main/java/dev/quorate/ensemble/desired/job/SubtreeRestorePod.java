@@ -88,7 +88,8 @@ public final class SubtreeRestorePod {
             .build();
     var spec = JobPodSpec.of(ensemble, topology, image);
     return JobPod.runOnce(
-        JobPod.standalonePod(container, metadata, spec, volumes, storage.identity()),
+        JobPod.standalonePod(
+            container, metadata, spec, volumes, JobPod.identity(ensemble, storage)),
         DEADLINE_SECONDS);
   }
 

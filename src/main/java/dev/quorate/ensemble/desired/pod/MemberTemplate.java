@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /**
  * Builds the base pod template of a member, before additions such as TLS, host aliases and the
@@ -56,13 +55,13 @@ final class MemberTemplate {
   }
 
   private static Map<String, String> labels(Ensemble ensemble, Role role) {
-    var labels = new TreeMap<>(ensemble.pod().spec().labels());
+    var labels = ensemble.commonMetadata().labelsWith(ensemble.pod().spec().labels());
     labels.putAll(Labels.memberLabels(ensemble.names().cluster(), role));
     return labels;
   }
 
   private static Map<String, String> annotations(Ensemble ensemble) {
-    var annotations = new TreeMap<>(ensemble.pod().annotations());
+    var annotations = ensemble.commonMetadata().annotationsWith(ensemble.pod().annotations());
     ensemble.requests().restartAt().ifPresent(time -> annotations.put(Labels.RESTART_AT, time));
     return annotations;
   }

@@ -30,7 +30,7 @@ final class StatefulSetPod {
         .withLabels(template.getMetadata().getLabels())
         .addToLabels(Labels.POD_NAME, name)
         .addToLabels("apps.kubernetes.io/pod-index", name.substring(setName.length() + 1))
-        .addToLabels("controller-revision-hash", setName + "-dryrun")
+        .addToLabels(Labels.CONTROLLER_REVISION_HASH, setName + "-dryrun")
         .withAnnotations(template.getMetadata().getAnnotations())
         .withFinalizers(template.getMetadata().getFinalizers())
         .addNewOwnerReference()

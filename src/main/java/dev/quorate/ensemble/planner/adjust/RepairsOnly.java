@@ -97,6 +97,7 @@ public record RepairsOnly(PlanInput input, List<Blocker> blockers) {
           Action.RecreateUnboundPvcs _,
           Action.RetryStart _,
           Action.SaveForRollback _,
+          Action.UpdateMetadata _,
           Action.UpdatePvc _ ->
           false;
     };

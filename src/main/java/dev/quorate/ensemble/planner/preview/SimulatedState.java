@@ -124,6 +124,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
           Action.CopyCredentials _,
           Action.AnnotatePvc _,
           Action.UpdatePvc _,
+          Action.UpdateMetadata _,
           Action.SaveForRollback _,
           Action.AdoptObject _,
           Action.AnswerBootstrap _,

@@ -2,12 +2,13 @@ package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.api.PodSettingsSpec;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
+import dev.quorate.ensemble.validation.context.ValidationInput;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * The labels that the pods of one role will have. Validation uses them to check whether a label
@@ -22,19 +23,19 @@ record MemberLabels(Role role, Map<String, String> known) {
   /** Other labels that Kubernetes adds. The zone and the region are copied from the node. */
   private static final Set<String> ADDED_BY_KUBERNETES =
       Set.of(
-          "controller-revision-hash",
+          Labels.CONTROLLER_REVISION_HASH,
           "topology.kubernetes.io/zone",
           "topology.kubernetes.io/region");
 
-  static MemberLabels of(String cluster, Role role, PodSettingsSpec pod) {
-    var labels = new TreeMap<>(pod.labels());
+  static MemberLabels of(ValidationInput input, Role role, PodSettingsSpec pod) {
+    var labels = CommonMetadata.of(input.spec().commonMetadata()).labelsWith(pod.labels());
     if (pod.template() != null) {
       pod.template()
           .at("/metadata/labels")
           .properties()
           .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
     }
-    labels.putAll(Labels.memberLabels(cluster, role));
+    labels.putAll(Labels.memberLabels(input.metadata().getName(), role));
     return new MemberLabels(role, labels);
   }
 

@@ -37,6 +37,11 @@ public final class MetadataRules {
     check("spec.clientService", service.labels(), service.annotations(), report);
   }
 
+  public static void checkCommonMetadata(ValidationInput input, ValidationReport report) {
+    var common = input.spec().commonMetadata();
+    check("spec.commonMetadata", common.labels(), common.annotations(), report);
+  }
+
   public static void checkPodMetadata(ValidationInput input, ValidationReport report) {
     input.forEachPod((field, pod) -> check(field, pod.labels(), pod.annotations(), report));
   }

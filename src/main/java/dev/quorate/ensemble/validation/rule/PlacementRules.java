@@ -50,11 +50,10 @@ public final class PlacementRules {
 
   public static void checkSelectorsMatchMembers(ValidationInput input, ValidationReport report) {
     var spec = input.spec();
-    var cluster = input.metadata().getName();
     var observerPod = spec.observers().pod();
-    var voters = MemberLabels.of(cluster, Role.VOTER, spec.pod());
+    var voters = MemberLabels.of(input, Role.VOTER, spec.pod());
     var observers =
-        MemberLabels.of(cluster, Role.OBSERVER, SpecValues.orDefault(observerPod, spec.pod()));
+        MemberLabels.of(input, Role.OBSERVER, SpecValues.orDefault(observerPod, spec.pod()));
     var members = spec.observers().replicas() > 0 ? List.of(voters, observers) : List.of(voters);
     new PlacementRules(input, members, report).check("spec.pod", spec.pod());
     if (observerPod != null) {
