@@ -250,6 +250,13 @@ test:
   podLabels: {}
   # -- Annotations to add to the test pod, for example linkerd.io/inject: disabled.
   podAnnotations: {}
+  # -- CPU and memory requests and limits of the test pod.
+  resources:
+    requests:
+      cpu: 10m
+      memory: 16Mi
+    limits:
+      memory: 64Mi
 
 podDisruptionBudget:
   # -- Creates a PodDisruptionBudget (PDB), so that node drains do not evict all operator pods at the same time.

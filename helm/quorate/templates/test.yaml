@@ -70,11 +70,9 @@ spec:
         timeoutSeconds: 30
         failureThreshold: 1000
       resources:
-        requests:
-          cpu: 10m
-          memory: 16Mi
-        limits:
-          memory: 64Mi
+        {{- /* The value is missing after an upgrade with --reuse-values. */}}
+        {{- $default := dict "requests" (dict "cpu" "10m" "memory" "16Mi") "limits" (dict "memory" "64Mi") }}
+        {{- .Values.test.resources | default $default | toYaml | nindent 8 }}
       securityContext:
         {{- toYaml .Values.securityContext | nindent 8 }}
 {{- end }}

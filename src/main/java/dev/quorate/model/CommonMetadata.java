@@ -1,6 +1,7 @@
 package dev.quorate.model;
 
 import dev.quorate.api.CommonMetadataSpec;
+import dev.quorate.api.ZookeeperCluster;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,13 @@ public record CommonMetadata(
   public CommonMetadata {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+  }
+
+  /** Reads the spec of a resource, which may be null and need not be valid. */
+  public static CommonMetadata ofResource(ZookeeperCluster cluster) {
+    return cluster == null || cluster.getSpec() == null
+        ? NONE
+        : of(cluster.getSpec().commonMetadata());
   }
 
   /** Reads the section of a spec, which may be null. */

@@ -29,6 +29,7 @@ class MemberFailureIT extends EnsembleTestBase {
     pods = liveMembers.uids();
     startLoad();
     statusSampler = StatusSampler.of(cluster, ZK);
+    cluster.awaitReconcilesWithoutWrites(2);
     startTime = Instant.now();
   }
 

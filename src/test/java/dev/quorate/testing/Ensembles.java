@@ -72,6 +72,7 @@ public final class Ensembles {
       new Ensemble.Rollout(false, 0, 900, MaintenanceWindows.ALWAYS, true);
   private final SortedMap<String, Double> thresholds = new TreeMap<>();
   private Optional<Duration> probeInterval = Optional.empty();
+  private CommonMetadata commonMetadata = CommonMetadata.NONE;
   private boolean paused;
   private boolean stopped;
   private Optional<String> restartAt = Optional.empty();
@@ -95,6 +96,11 @@ public final class Ensembles {
 
   public Ensembles withName(String newName) {
     name = newName;
+    return this;
+  }
+
+  public Ensembles commonLabel(String key, String value) {
+    commonMetadata = new CommonMetadata(new TreeMap<>(Map.of(key, value)), new TreeMap<>());
     return this;
   }
 
@@ -300,7 +306,7 @@ public final class Ensembles {
         new Ensemble.ChangeControl(rollout, paused, approvalSettings),
         new Ensemble.Diagnosis(thresholds, probeInterval),
         auth,
-        CommonMetadata.NONE);
+        commonMetadata);
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class TrimmedRuntime {
   /**
    * The modules that {@code jdeps} finds in the jars, except java.desktop: libraries refer only to
-   * its bean annotations and work without them. jdk.jcmd is added for diagnosing a running *
+   * its bean annotations and work without them. jdk.jcmd is added for diagnosing a running
    * operator, and java.instrument for Java agents that a cluster injects.
    */
   private static final List<String> MODULES =

@@ -127,7 +127,7 @@ public final class BackupControllers implements AutoCloseable {
                 pods,
                 new RestoreCheckScheduler(
                     pods, source.ensembles(), dependencies.assignsUids(), dependencies.meters()),
-                new RestoreRuns(writer),
+                new RestoreRuns(writer, new BackupEnsembleLookup(source.ensembles())),
                 this::cachedBackups,
                 dependencies.statusReporter(this::cachedRestores, ZookeeperRestoreSpec::clusterRef),
                 clock),

@@ -2,6 +2,7 @@ package dev.quorate.backup.controller;
 
 import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
@@ -31,12 +32,22 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
         : result;
   }
 
-  /** Returns what the objects that are created for the ensemble get from its spec. */
+  /**
+   * Returns what the objects that are created for the ensemble get from its spec. Right after the
+   * start of the operator, the ensemble is not cached yet.
+   */
   CommonMetadata commonMetadata(HasMetadata resource, ClusterReferenceSpec reference) {
     return ensembles
         .findCached(resource, reference)
         .map(cached -> cached.ensemble().commonMetadata())
-        .orElse(CommonMetadata.NONE);
+        .orElseGet(() ->
+            CommonMetadata.ofResource(
+                ensembles
+                    .client()
+                    .resources(ZookeeperCluster.class)
+                    .inNamespace(resource.getMetadata().getNamespace())
+                    .withName(EnsembleLookup.nameOf(reference))
+                    .get()));
   }
 
   Optional<ConditionValue> findAccessDenial(HasMetadata resource, ClusterReferenceSpec reference) {

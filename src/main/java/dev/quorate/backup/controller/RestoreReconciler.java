@@ -291,7 +291,7 @@ record RestoreReconciler(
       var backup = new ZookeeperBackup();
       backup.setMetadata(new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
       backup.setSpec(new ZookeeperBackupSpec(spec.clusterRef(), spec.storage(), null));
-      pods.writer().createIfAbsent(backup);
+      runs.create(backup, restore);
     }
     return switch (existing.map(BackupPhase::of).orElse(BackupPhase.UNFINISHED)) {
       case COMPLETED -> Optional.empty();

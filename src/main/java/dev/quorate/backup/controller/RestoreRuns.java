@@ -12,6 +12,7 @@ import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.Optional;
  * when Git or a backup tool recreates it (invariant I14). The record is a ConfigMap without an
  * owner, because it must outlive the resources. An annotation would not be in a manifest from Git.
  */
-record RestoreRuns(ObjectWriter writer) {
+record RestoreRuns(ObjectWriter writer, BackupEnsembleLookup ensembles) {
   private static final int MAX_RUNS = 100;
 
   /**
@@ -97,7 +98,7 @@ record RestoreRuns(ObjectWriter writer) {
   void save(ZookeeperRestore restore, Run run) {
     var existing = read(restore);
     if (existing.isEmpty()) {
-      writer.createIfAbsent(emptyConfigMap(restore));
+      create(emptyConfigMap(restore), restore);
     }
     var data = new HashMap<String, String>();
     existing.entrySet().stream()
@@ -108,6 +109,13 @@ record RestoreRuns(ObjectWriter writer) {
         .forEach(oldest -> data.put(oldest.getKey(), null));
     data.put(key(restore), TaskJson.write(run));
     writer.mergePatch(emptyConfigMap(restore), MergePatch.of("data", data));
+  }
+
+  /** Creates an object that a restore needs, with the common metadata of its ensemble. */
+  void create(HasMetadata object, ZookeeperRestore restore) {
+    var common = ensembles.commonMetadata(restore, restore.getSpec().clusterRef());
+    object.setMetadata(common.addTo(object.getMetadata()));
+    writer.createIfAbsent(object);
   }
 
   private Map<String, String> read(ZookeeperRestore restore) {

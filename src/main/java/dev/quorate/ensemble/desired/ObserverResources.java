@@ -38,7 +38,9 @@ public record ObserverResources(StatefulSet statefulSet, Service clientService, 
         pods.revision());
   }
 
-  /** Has more labels than it needs, because the headless Service may select only the observers. */
+  /**
+   * The headless Service may select the observers too, and some policies reject equal selectors.
+   */
   private static Service clientService(Ensemble ensemble, Topology topology) {
     return new ServiceBuilder()
         .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().observerClientService()))

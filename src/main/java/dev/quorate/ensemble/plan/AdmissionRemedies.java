@@ -30,9 +30,14 @@ public final class AdmissionRemedies {
       return Optional.of(
           "delete every PDB that selects the members, except the one with the name of the ZookeeperCluster");
     }
-    return isPolicyDenial(response)
-        ? Optional.of("exempt this object from that admission policy")
-        : Optional.empty();
+    if (!isPolicyDenial(response)) {
+      return Optional.empty();
+    }
+    String exemption = "exempt this object from that admission policy";
+    return Optional.of(
+        response.contains("label") || response.contains("annotation")
+            ? "add required labels and annotations to spec.commonMetadata, or " + exemption
+            : exemption);
   }
 
   /** Whether a ValidatingAdmissionPolicy or an admission webhook has denied the request. */

@@ -28,7 +28,7 @@ final class MutatedPdbWarning {
         .map(applied ->
             new SpecWarning(
                 Reason.SPEC_WARNING,
-                "spec.replicas",
+                "spec",
                 ("an admission webhook or policy has changed maxUnavailable of PodDisruptionBudget %s from %s to %s, so %s."
                         + " Ask the administrator of the Kubernetes cluster to exempt this PDB")
                     .formatted(

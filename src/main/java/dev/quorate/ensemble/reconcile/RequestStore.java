@@ -73,8 +73,7 @@ record RequestStore(
             .withLabels(Labels.commonLabels(names.cluster()))
             .build();
     // Requests are recorded before the spec is validated.
-    var common =
-        CommonMetadata.of(cluster.getSpec() == null ? null : cluster.getSpec().commonMetadata());
+    var common = CommonMetadata.ofResource(cluster);
     new ObjectWriter(client)
         .apply(
             new ConfigMapBuilder()

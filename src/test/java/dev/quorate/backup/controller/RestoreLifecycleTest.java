@@ -165,6 +165,19 @@ class RestoreLifecycleTest {
   }
 
   @Test
+  void recordAndPodGetTheCommonLabels() {
+    EnsembleCacheFixture.reconcile(
+        ensembles, Ensembles.of(3).commonLabel("team", "data").build(), ObservedStates.healthy(3));
+
+    create("undo");
+
+    Eventually.holds("a pod", () -> !pods().isEmpty());
+    assertThat(pods().getFirst().getMetadata().getLabels()).containsEntry("team", "data");
+    assertThat(client.configMaps().inNamespace("ns").withLabel("team", "data").list().getItems())
+        .hasSize(1);
+  }
+
+  @Test
   void recreatedRestoreReportsTheEarlierResultAndStartsNoPod() {
     create("undo");
     finishPod(true);

@@ -19,6 +19,7 @@ import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
+import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RequestExpiry;
@@ -96,7 +97,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
     BackupsCommand.listResources(
         apiConnection, ZookeeperRestore.class); // Throws if the CRD is missing.
     var restore = new ZookeeperRestore();
-    restore.setMetadata(
+    var metadata =
         new ObjectMetaBuilder()
             .withNamespace(apiConnection.namespace())
             .withName(
@@ -104,7 +105,8 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
                     .formatted(
                         cluster.substring(0, Math.min(cluster.length(), MAX_NAME_PREFIX_LENGTH)),
                         UUID.randomUUID().toString().substring(0, 8)))
-            .build());
+            .build();
+    restore.setMetadata(CommonMetadata.ofResource(resource).addTo(metadata));
     restore.setSpec(
         new ZookeeperRestoreSpec(
             new ClusterReferenceSpec(cluster, null),

@@ -15,6 +15,7 @@ import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreTask;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -46,9 +47,7 @@ public final class RestoreTemplate {
     var firstMember =
         ensemble.names().serverLine(ensemble.voterIds().first(), Role.VOTER, topology.servers());
     return new PodTemplateSpecBuilder(template)
-        .withMetadata(
-            BackupProgram.withMetadataOf(
-                restoreSource.storage().identity(), template.getMetadata()))
+        .withMetadata(metadata(template, ensemble, restoreSource))
         .editSpec()
         .addToInitContainers(restoreContainer(ensemble, firstMember, restoreSource, history))
         .addAllToVolumes(BackupStorageAccess.volumes(restoreSource.storage()))
@@ -124,5 +123,22 @@ public final class RestoreTemplate {
       mounts.add(MemberMount.DATALOG.toVolumeMount());
     }
     return mounts;
+  }
+
+  /** As on the trial pod, {@code storage.pod} wins over the common metadata. */
+  private static ObjectMeta metadata(
+      PodTemplateSpec template, Ensemble ensemble, RestoreSource restoreSource) {
+    var identity = restoreSource.storage().identity();
+    var common = ensemble.commonMetadata();
+    var metadata = BackupProgram.withMetadataOf(identity, template.getMetadata());
+    identity
+        .labels()
+        .forEach(
+            (key, value) -> metadata.getLabels().replace(key, common.labels().get(key), value));
+    identity
+        .annotations()
+        .forEach((key, value) ->
+            metadata.getAnnotations().replace(key, common.annotations().get(key), value));
+    return metadata;
   }
 }
