@@ -161,7 +161,14 @@ class UpgradeE2E {
                     .contains("restorable times"));
       }
 
-      cluster.kubectlIn(NAMESPACE, "wait", "--for=condition=LogContinuous", "zkschedule/log");
+      cluster.await(
+          NAMESPACE,
+          () ->
+              assertThat(
+                      cluster.kubectlIn(
+                          NAMESPACE, "get", "zkschedule/log", "-o=jsonpath={.status}"))
+                  .as(() -> cluster.kubectlIn(NAMESPACE, "logs", "log-log-r2"))
+                  .contains("has no gap"));
       assertThat(bucket.backups()).as("a gap is followed by a second base backup").hasSize(1);
       assertThat(cluster.kubectlIn(NAMESPACE, "get", "zkschedule", readyTimes))
           .isEqualTo(readySince);
