@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.scenario.load.ClientLoad;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,15 +162,14 @@ class UpgradeE2E {
                     .contains("restorable times"));
       }
 
-      cluster.await(
-          NAMESPACE,
-          () ->
-              assertThat(
-                      cluster.kubectlIn(
-                          NAMESPACE, "get", "zkschedule/log", "-o=jsonpath={.status}"))
-                  .as(() -> cluster.kubectlIn(NAMESPACE, "logs", "log-log-r2"))
-                  .contains("has no gap"));
-      assertThat(bucket.backups()).as("a gap is followed by a second base backup").hasSize(1);
+      // The new pod may need a new base backup, but the old one covers the time until then.
+      var log = cluster.kubectlIn(NAMESPACE, "logs", "log-log-r2");
+      assertThat(log.lines().flatMap(line -> ArchiveCoverage.parse(line).stream()))
+          .as(log)
+          .isNotEmpty()
+          .noneMatch(ArchiveCoverage::hasGap);
+      cluster.kubectlIn(
+          NAMESPACE, "wait", "--for=condition=LogContinuous", "--timeout=5m", "zkschedule/log");
       assertThat(cluster.kubectlIn(NAMESPACE, "get", "zkschedule", readyTimes))
           .isEqualTo(readySince);
     }

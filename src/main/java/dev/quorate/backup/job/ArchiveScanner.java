@@ -43,32 +43,58 @@ record ArchiveScanner(BackupTask task, Path work, InstantSource clock) {
    * thread, because the uploads must not wait for a listing of the storage.
    *
    * @param startZxid the zxid after which this pod archives
+   * @param uploadInterval the interval between two uploads of a log pod
    */
-  Runnable startReporting(long startZxid) {
+  Runnable startReporting(long startZxid, Duration uploadInterval) {
     var stopped = new CountDownLatch(1);
-    Thread.ofVirtual().name("archive-scanner").start(() -> reportUntil(stopped, startZxid));
+    Thread.ofVirtual()
+        .name("archive-scanner")
+        .start(() -> reportUntil(stopped, startZxid, uploadInterval));
     return stopped::countDown;
   }
 
-  private void reportUntil(CountDownLatch stopped, long startZxid) {
+  private void reportUntil(CountDownLatch stopped, long startZxid, Duration uploadInterval) {
+    Pause awaitOtherPod =
+        () -> {
+          boolean _ = stopped.await(2 * uploadInterval.toMillis(), TimeUnit.MILLISECONDS);
+        };
     try {
       Duration delay;
       do {
-        delay = report(startZxid) ? ArchiveCoverage.REPORT_INTERVAL : RETRY_DELAY;
+        delay = report(startZxid, awaitOtherPod) ? ArchiveCoverage.REPORT_INTERVAL : RETRY_DELAY;
       } while (!stopped.await(delay.toSeconds(), TimeUnit.SECONDS));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private boolean report(long startZxid) {
+  private boolean report(long startZxid, Pause awaitOtherPod) throws InterruptedException {
     try {
-      LOG.info("{}", scan(startZxid).toLogMessage());
+      LOG.info("{}", scanAndConfirm(startZxid, awaitOtherPod).toLogMessage());
       return true;
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot determine which times can be restored, will retry: {}", e.getMessage());
       return false;
     }
+  }
+
+  /** Waits for a limited time. */
+  interface Pause {
+    void await() throws IOException, InterruptedException;
+  }
+
+  /**
+   * Scans again if there is a gap. A pod that has started from a new base backup sees one until the
+   * pod that it replaces has uploaded its last transactions.
+   */
+  ArchiveCoverage scanAndConfirm(long startZxid, Pause awaitOtherPod)
+      throws IOException, InterruptedException {
+    var coverage = scan(startZxid);
+    if (!coverage.hasGap()) {
+      return coverage;
+    }
+    awaitOtherPod.await();
+    return scan(startZxid);
   }
 
   ArchiveCoverage scan(long startZxid) throws IOException {

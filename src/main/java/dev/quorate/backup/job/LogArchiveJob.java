@@ -161,7 +161,8 @@ public record LogArchiveJob(
     LOG.info("archiving transactions after zxid 0x{}", Long.toHexString(startPosition.zxid()));
     run.uploadLock().acquire();
     var stopReporting =
-        new ArchiveScanner(task, work, progress.clock()).startReporting(startPosition.zxid());
+        new ArchiveScanner(task, work, progress.clock())
+            .startReporting(startPosition.zxid(), uploadInterval);
     try {
       uploadUntilStopped(run, observer, uploader);
     } catch (MissingTransactionsException e) {

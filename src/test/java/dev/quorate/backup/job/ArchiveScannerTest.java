@@ -65,13 +65,17 @@ class ArchiveScannerTest {
         .upload(after, last, at(complete), Files.createTempDirectory(folder, "empty"));
   }
 
-  private void assertCoverage(String history, long startZxid, boolean hasGap, Range... ranges)
-      throws IOException {
+  private ArchiveScanner scanner(String history) {
     var place = StorageLocation.onPvc("zk", folder.resolve("store").toString());
     var task =
         new BackupTask(
             "log", "ns/zk", "uid", history, null, List.of(), Map.of(), place, null, null);
-    var coverage = new ArchiveScanner(task, folder, InstantSource.fixed(START)).scan(startZxid);
+    return new ArchiveScanner(task, folder, InstantSource.fixed(START));
+  }
+
+  private void assertCoverage(String history, long startZxid, boolean hasGap, Range... ranges)
+      throws IOException {
+    var coverage = scanner(history).scan(startZxid);
     assertThat(ArchiveCoverage.parse("12:00 INFO " + coverage.toLogMessage()))
         .contains(new ArchiveCoverage(START, List.of(ranges), hasGap));
   }
@@ -100,6 +104,17 @@ class ArchiveScannerTest {
     assertCoverage(null, 50, true, new Range(at(1), at(29)), new Range(at(41), null));
     segment(null, 20, 45, 45);
     assertCoverage(null, 40, false, new Range(at(1), null));
+  }
+
+  @Test
+  void gapIsReportedOnlyIfTheReplacedPodDoesNotFillIt() throws Exception {
+    backup("uid", null, 10, 0);
+    segment(null, 10, 20, 20);
+    backup("uid", null, 40, 40);
+
+    assertThat(scanner(null).scanAndConfirm(40, () -> {}).hasGap()).isTrue();
+    assertThat(scanner(null).scanAndConfirm(40, () -> segment(null, 20, 45, 45)).hasGap())
+        .isFalse();
   }
 
   @Test
