@@ -147,6 +147,19 @@ class NeighborsApiServerIT {
     awaitUpdatedReplicas(1);
   }
 
+  @Test
+  @Order(5)
+  void memberThatWaitsForARestartIsNotCountedAsUpdated() {
+    patchSpec("rollout: {paused: true}");
+
+    cluster.kubectl("rollout", "restart", "statefulset/zk");
+
+    zk.await(() -> assertThat(zk.condition("UpToDate")).startsWith("False"));
+    zk.awaitNoMoreWrites();
+    assertThat(cluster.kubectl("get", "statefulset/zk", "-o=jsonpath={.status.updatedReplicas}"))
+        .isIn("", "0");
+  }
+
   /** Leaves out what the removed voters have left behind: their PVCs and unused Services. */
   private List<HasMetadata> objects() {
     return Stream.concat(

@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -60,6 +61,8 @@ record LiveStateWarnings(
     return Stream.of(
             objects
                 .apply("PodDisruptionBudget", ensemble.names().pdb())
+                .filter(PodDisruptionBudget.class::isInstance)
+                .map(PodDisruptionBudget.class::cast)
                 .flatMap(MutatedPdbWarning::find),
             ignoredRequest(Labels.RESTART, "true"),
             ignoredRequest(Labels.REPLACE, "true"),

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.FieldSets;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +15,7 @@ import java.util.Optional;
 final class MutatedPdbWarning {
   private MutatedPdbWarning() {}
 
-  static Optional<SpecWarning> find(HasMetadata object) {
-    var pdb = (PodDisruptionBudget) object;
+  static Optional<SpecWarning> find(PodDisruptionBudget pdb) {
     String stored =
         Optional.ofNullable(pdb.getSpec().getMaxUnavailable())
             .map(limit -> String.valueOf(limit.getValue()))

@@ -35,7 +35,15 @@ class SpecFieldImpactTest {
   }
 
   static Stream<FieldCase> restartFields() {
-    return FieldCases.of(Cost.ROLLING_RESTART);
+    return FieldCases.of(Cost.ROLLING_RESTART).filter(field -> !isCommonMetadata(field));
+  }
+
+  static Stream<FieldCase> commonMetadataFields() {
+    return FieldCases.all().filter(SpecFieldImpactTest::isCommonMetadata);
+  }
+
+  private static boolean isCommonMetadata(FieldCase field) {
+    return field.field().path().startsWith("commonMetadata.");
   }
 
   static Stream<FieldCase> liveFields() {
@@ -79,6 +87,16 @@ class SpecFieldImpactTest {
     assertThat(from.differencesTo(to))
         .isSubsetOf("StatefulSet zk", "StatefulSet zk-observer", CONFIG, CONNECTION, MEMBERSHIP);
     assertThat(from.statefulSetsWithout(TEMPLATE)).isEqualTo(to.statefulSetsWithout(TEMPLATE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commonMetadataFields")
+  void commonMetadataChangesEveryObjectAndBothRevisions(FieldCase field) {
+    var from = RenderedCluster.of(field.withValue(field.from()));
+    var to = from.withChangedSpec(field.withValue(field.to()));
+
+    assertThat(from.differencesTo(to)).hasSameSizeAs(to.desired().inApplyOrder());
+    assertThat(Role.values()).noneMatch(role -> to.revision(role).equals(from.revision(role)));
   }
 
   @ParameterizedTest
