@@ -172,12 +172,7 @@ final class UserSecretWriter {
       var issued = issue(user, existing, ensemble, sasl, claimed);
       var credentials = sasl.map(issued::withProgressOf).orElse(issued);
       if (existing.isEmpty()) {
-        var earlier = pending.get(id);
-        if (earlier == null) {
-          index.awaitUnprovisionedZnodesOf(id);
-        }
-        var since = earlier == null ? clock.instant() : earlier.since();
-        pending.put(id, new PendingCredentials(uid, credentials, since));
+        var since = recordPending(user, credentials);
         if (shouldDefer(user, credentials, since)) {
           return new Result.Deferred(credentials.userIdentity(), deferralCondition(since));
         }
@@ -207,6 +202,18 @@ final class UserSecretWriter {
               "cannot issue the client certificate because the CA Secret %s cannot be read: %s"
                   .formatted(ensemble.ensemble().names().caSecret(), e.getMessage())));
     }
+  }
+
+  /** Returns since when the user has had credentials that are not published. */
+  private Instant recordPending(ZookeeperUser user, IssuedCredentials credentials) {
+    var id = ResourceID.fromResource(user);
+    var earlier = pending.get(id);
+    if (earlier == null) {
+      index.awaitUnprovisionedZnodesOf(id);
+    }
+    var since = earlier == null ? clock.instant() : earlier.since();
+    pending.put(id, new PendingCredentials(user.getMetadata().getUid(), credentials, since));
+    return since;
   }
 
   private static ConditionValue withStateOfRecord(
