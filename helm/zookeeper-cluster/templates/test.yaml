@@ -15,7 +15,7 @@ metadata:
   name: {{ include "cluster.name" . }}-test
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "cluster.labelsWith" (list $ .Values.test.podLabels (include "cluster.testPod" . | fromYaml)) | nindent 4 }}
+    {{- include "cluster.labelsWith" (list $ (dict "app.kubernetes.io/name" "zookeeper-test") .Values.test.podLabels (include "cluster.testPod" . | fromYaml)) | nindent 4 }}
   annotations:
     {{- with merge dict (.Values.test.podAnnotations | default dict) (.Values.commonAnnotations | default dict) }}
     {{- toYaml . | nindent 4 }}

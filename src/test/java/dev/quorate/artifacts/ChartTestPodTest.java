@@ -122,6 +122,12 @@ class ChartTestPodTest {
         .containsEntry("app.kubernetes.io/part-of", "zk");
   }
 
+  /** Kyverno's best practices require this label. */
+  @Test
+  void podHasAnApplicationName() throws IOException {
+    assertThat(pod("{}").getMetadata().getLabels()).containsKey("app.kubernetes.io/name");
+  }
+
   @Test
   void podMountsOnlyLoginsThatCanConnect() throws IOException {
     var values = "{users: {app: {type: Sasl}}, znodes: {app: {owner: app}}, spec: {%s}}";
