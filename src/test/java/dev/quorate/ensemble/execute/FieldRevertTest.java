@@ -96,6 +96,8 @@ class FieldRevertTest {
     return FieldCases.all()
         .filter(field -> !field.affectsCertificate() && !field.field().path().startsWith("adopt."))
         .filter(field -> !field.affectsPvcOwners())
+        // It also changes the PVC templates.
+        .filter(field -> !field.field().path().startsWith("commonMetadata."))
         .filter(field -> Set.of(Cost.LIVE, Cost.ROLLING_RESTART).contains(field.cost()));
   }
 
