@@ -154,8 +154,7 @@ class AdoptPrepareCommandTest {
 
   @Test
   void sourceWithItsOwnStartScriptIsNotRestartedAndCanBePreparedByHand() {
-    client.resource(source()).delete();
-    client.resourceList(startScriptSource()).inNamespace("default").create();
+    replaceSource(startScriptSource());
 
     assertManualSteps(prepare());
     servers.reportDynamicConfiguration();
@@ -170,8 +169,7 @@ class AdoptPrepareCommandTest {
   @Test
   void rollbackDoesNotRestoreServersWithoutDynamicReconfiguration(@TempDir Path folder)
       throws IOException {
-    client.resource(source()).delete();
-    client.resourceList(startScriptSource()).inNamespace("default").create();
+    replaceSource(startScriptSource());
     client
         .pods()
         .inNamespace("default")
@@ -198,5 +196,114 @@ class AdoptPrepareCommandTest {
 
     assertThat(restarted).isEmpty();
     assertThat(output.err()).contains("PVC data-old-0");
+  }
+
+  private void replaceSource(String manifests) {
+    client.resource(source()).delete();
+    client.services().inNamespace("default").delete();
+    client.resourceList(manifests).inNamespace("default").create();
+  }
+
+  private void useShortNames() {
+    replaceSource(SourceKind.OFFICIAL_IMAGE.manifest("short-names", "default", "old"));
+    servers.reportStaticConfiguration("old-%d.old-headless");
+  }
+
+  private String variable(String name) {
+    return source().getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
+        .filter(variable -> variable.getName().equals(name))
+        .map(EnvVar::getValue)
+        .findFirst()
+        .orElse("");
+  }
+
+  @Test
+  void shortNamesAreQualifiedInTheSameRestart() {
+    useShortNames();
+
+    cli.run("adopt", "prepare", "old", "--timeout", "0s");
+
+    assertThat(variable("ZOO_SERVERS")).contains("server.3=old-2.old-headless.default:2888:3888");
+    assertThat(variable("ZOO_CFG_EXTRA")).contains("reconfigEnabled=true");
+  }
+
+  /** A restarted server would otherwise take the versioned list from its peers. */
+  @Test
+  void preparedSourceGetsQualifiedNamesWithoutDynamicReconfigurationAlsoWhenResumed() {
+    useShortNames();
+    servers.reportDynamicConfiguration();
+    client
+        .resource(source())
+        .accept(set ->
+            set.getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .getEnv()
+                .add(new EnvVar("ZOO_CFG_EXTRA", "enforceQuota=true reconfigEnabled=true", null)));
+    assertThat(cli.run("adopt", "prepare", "old", "--dry-run").out())
+        .contains("second rolling restart");
+
+    cli.run("adopt", "prepare", "old", "--timeout", "0s");
+    cli.run("adopt", "prepare", "old", "--timeout", "0s");
+
+    assertThat(restarted).containsExactly("old-0", "old-1");
+    assertThat(variable("ZOO_SERVERS")).contains("old-0.old-headless.default:");
+    assertThat(variable("ZOO_CFG_EXTRA")).isEqualTo("enforceQuota=true");
+  }
+
+  @Test
+  void shortNamesThatTheCommandCannotChangeAreRefused() {
+    replaceSource(SourceKind.BITNAMI.manifest("bitnami", "default", "old"));
+    servers.reportStaticConfiguration("old-%d.old-headless");
+
+    var output = cli.run("adopt", "prepare", "old", "--timeout", "0s");
+
+    assertThat(output.err()).contains("Nothing was changed", "fully qualified");
+    assertThat(restarted).isEmpty();
+  }
+
+  @Test
+  void deploymentLeadsToTheOfflineMethod() {
+    replaceSource(
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: old}
+        spec:
+          selector: {matchLabels: {app: old}}
+          template: {metadata: {labels: {app: old}}, spec: {containers: [{name: zookeeper, image: zookeeper}]}}
+        """);
+    servers.start("old-7c9d-x2k", Map.of("app", "old"), "leader");
+    servers.setZooCfg("dataDir=/data\ndataLogDir=/datalog\n");
+
+    var check = cli.run("adopt", "check", "old");
+
+    assertThat(check.out().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "must be migrated offline",
+            "source? No.",
+            "Deployment",
+            "old-7c9d-x2k:/datalog",
+            "adopt import");
+    assertThat(check.exitCode()).isOne();
+    assertThat(cli.run("adopt", "start", "old").err())
+        .containsSubsequence("Nothing was changed", "source? No.", "migrate-offline");
+    assertThat(prepare().err())
+        .contains("Nothing was changed", "adopt check")
+        .doesNotContain("restart the");
+  }
+
+  @Test
+  void mistypedNameIsReportedWithoutPermissionToReadDeployments() {
+    var forbidden = new Fault.Reject(403, "Forbidden", "no");
+    try (var _ =
+        served
+            .server()
+            .faultInjector()
+            .inject(r -> r.resource().equals("deployments"), forbidden)) {
+      assertThat(cli.run("adopt", "check", "odl").err()).contains("There is no StatefulSet odl");
+    }
   }
 }

@@ -189,6 +189,15 @@ class AdoptStepCommandsTest {
   }
 
   @Test
+  void rollbackToExternalServersSaysThatTheUserStartsThem() {
+    client.resource(source()).delete();
+
+    assertThat(cli.run("adopt", "rollback", "zk", "--timeout", "0s").out())
+        .contains("you must start its stopped servers", "only when this command names it")
+        .doesNotContain("no further source server starts");
+  }
+
+  @Test
   void commandStopsWhenGitReversesTheDirection() {
     var rollback =
         CompletableFuture.supplyAsync(

@@ -19,15 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /** Ready pods in the namespace {@code default}, whose servers give recorded responses. */
 final class FakeServers implements MemberRoutes, PodRuntime {
   private static final Path RECORDINGS = Path.of("src/test/resources/zookeeper/words/3.9.7");
+  private static final Pattern RECORDED_HOST = Pattern.compile("127\\.0\\.0\\.(\\d)(?=:2888)");
 
   private final KubernetesClient client;
   private final Map<String, String> recordings = new ConcurrentHashMap<>();
   private volatile String zooCfg = "";
   private volatile String configVersion = "0";
+  private volatile String hosts = "127.0.0.%d";
 
   FakeServers(ApiServerFixture served) {
     client = served.client();
@@ -65,6 +68,12 @@ final class FakeServers implements MemberRoutes, PodRuntime {
     configVersion = "100000000";
   }
 
+  /** Lets the servers report a static server list, with this format for the host of server N. */
+  void reportStaticConfiguration(String hostFormat) {
+    configVersion = "0";
+    hosts = hostFormat;
+  }
+
   @Override
   public Optional<Path> findLogFile(
       String namespace, String pod, String container, boolean previous) {
@@ -94,18 +103,20 @@ final class FakeServers implements MemberRoutes, PodRuntime {
       try (var connection = socket.accept()) {
         String word = new String(connection.getInputStream().readNBytes(4), US_ASCII);
         if (word.matches("srvr|conf|mntr")) {
-          connection
-              .getOutputStream()
-              .write(
-                  Files.readString(RECORDINGS.resolve(recordings.get(pod), word + ".txt"))
-                      .replaceFirst("server\\.101=.*\n", "")
-                      .replace("version=100000000", "version=" + configVersion)
-                      .getBytes(US_ASCII));
+          connection.getOutputStream().write(respond(pod, word).getBytes(US_ASCII));
         }
       } catch (IOException _) {
         // The command has closed the connection or the route.
       }
     }
+  }
+
+  private String respond(String pod, String word) throws IOException {
+    String recorded = Files.readString(RECORDINGS.resolve(recordings.get(pod), word + ".txt"));
+    return RECORDED_HOST
+        .matcher(recorded.replaceFirst("server\\.101=.*\n", ""))
+        .replaceAll(host -> hosts.formatted(Integer.parseInt(host.group(1))))
+        .replace("version=100000000", "version=" + configVersion);
   }
 
   private record LocalRoute(ServerSocket socket) implements Route {

@@ -7,6 +7,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.testing.MemberModes;
 import dev.quorate.testing.MigrationGuide;
 import dev.quorate.testing.SourceKind;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("migration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MigrationE2E {
+  private static final String STOP_MACHINE = "touch /data/stopped; kill $(cat /data/pid)";
+
   private TestEnvironment env;
   private RealCluster cluster;
 
@@ -213,15 +216,17 @@ class MigrationE2E {
         prepareMachine(source, n);
       }
 
-      migration.startMeasurement();
       migration.adopt("start " + options);
+      stopTwoMachinesAndRollBack(migration);
+
+      migration.startMeasurement();
       assertThat(migration.tryScript("kubectl zk adopt cutover zk --timeout 1s").text())
           .contains("run the same command again");
       for (int n = 2; n >= 0; n--) {
         migration.zk().awaitMessage("Ready", "stop server.%d ".formatted(n + 1));
         assertThat(migration.zk().message("Ready").contains("this is the last step"))
             .isEqualTo(n == 0);
-        source.exec(n, "touch /data/stopped; kill $(cat /data/pid)");
+        source.exec(n, STOP_MACHINE);
       }
       migration.zk().awaitReady();
 
@@ -234,6 +239,29 @@ class MigrationE2E {
       cluster.await("no old pod", source.namespace(), () -> source.pods().isEmpty());
       migration.assertGuaranteesKept();
     }
+  }
+
+  /** Starts each server only when the rollback names it. */
+  private static void stopTwoMachinesAndRollBack(MigrationFixture migration) throws IOException {
+    var zk = migration.zk();
+    migration.tryScript("kubectl zk adopt cutover zk --timeout 1s");
+    for (int n = 2; n >= 1; n--) {
+      zk.awaitMessage("Ready", "stop server.%d ".formatted(n + 1));
+      migration.source().exec(n, STOP_MACHINE);
+    }
+    zk.awaitMessage("Ready", "stop server.1 ");
+
+    for (int n = 1; n <= 2; n++) {
+      migration.tryScript("kubectl zk adopt rollback zk --timeout 1s");
+      String request = "start server.%d ".formatted(n + 1);
+      zk.awaitMessage("Ready", request);
+      assertThat(migration.tryScript("kubectl zk adopt rollback zk --timeout 3s").text())
+          .contains("you must start its stopped servers", request);
+      migration.source().exec(n, "rm /data/stopped");
+    }
+    assertThat(migration.adopt("rollback zk")).contains("The source has all votes again");
+    zk.awaitCondition("Ready", "False FollowingSource");
+    migration.source().awaitServing();
   }
 
   private void prepareMachine(MigrationSourceFixture source, int n) {

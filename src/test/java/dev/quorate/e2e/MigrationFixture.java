@@ -286,6 +286,20 @@ final class MigrationFixture implements AutoCloseable {
     assertThat(load.stopAndVerify().lostWrites()).isEmpty();
   }
 
+  /** Stops all clients, for an offline migration. */
+  void stopClients() throws Exception {
+    sequencers.forEach(SequentialWriter::close);
+    assertNoWriteIsLost();
+    load.close();
+  }
+
+  /** Asserts that every running server has all data that the stopped clients wrote. */
+  void assertAllDataHasArrived() throws Exception {
+    assertThat(load.acknowledged()).isPositive();
+    assertThat(load.findLostWrites()).isEmpty();
+    assertStillFilled();
+  }
+
   @Override
   public void close() throws IOException {
     sequencers.forEach(SequentialWriter::close);

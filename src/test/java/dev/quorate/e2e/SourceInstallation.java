@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * How a source ensemble is installed.
@@ -33,6 +34,20 @@ record SourceInstallation(String label, String name, String service, Installer i
             kind == SourceKind.PRAVEGA
                 ? pravega(folder, namespace, name)
                 : chart(folder, namespace, kind.manifests(namespace, name)));
+  }
+
+  /** Returns the objects of one manifest file, after an edit. They are applied with kubectl. */
+  static SourceInstallation handWritten(String file, String name, UnaryOperator<String> edit) {
+    var kind = SourceKind.OFFICIAL_IMAGE;
+    return new SourceInstallation(
+        file,
+        name,
+        kind.service(name),
+        (folder, namespace) -> {
+          Files.writeString(
+              folder.resolve("source.yaml"), edit.apply(kind.manifest(file, namespace, name)));
+          return "kubectl apply -n %s -f source.yaml".formatted(namespace);
+        });
   }
 
   /** Returns servers with one volume and the dataLogDir /data/log, which {@code conf} shows. */

@@ -3,6 +3,7 @@ package dev.quorate.testing;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.ensemble.state.ServerConfig;
+import dev.quorate.ensemble.state.SourceDirectories;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ public final class LiveObjectBuilder {
   private Set<LiveObject.Flag> flags = Set.of();
   private Optional<Quantity> storageRequest = Optional.empty();
   private Optional<ServerConfig> serverConfig = Optional.empty();
+  private Optional<SourceDirectories> sourceDirectories = Optional.empty();
 
   public LiveObjectBuilder(String kind, String name) {
     this.kind = kind;
@@ -85,6 +87,11 @@ public final class LiveObjectBuilder {
     return this;
   }
 
+  public LiveObjectBuilder sourceDirectories(Optional<SourceDirectories> value) {
+    sourceDirectories = value;
+    return this;
+  }
+
   public LiveObject build() {
     return new LiveObject(
         kind,
@@ -103,6 +110,7 @@ public final class LiveObjectBuilder {
         storageRequest,
         serverConfig,
         /* commonMetadata= */ Optional.empty(),
-        /* controllerRevision= */ Optional.empty());
+        /* controllerRevision= */ Optional.empty(),
+        sourceDirectories);
   }
 }

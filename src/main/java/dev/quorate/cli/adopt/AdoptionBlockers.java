@@ -2,16 +2,18 @@ package dev.quorate.cli.adopt;
 
 import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.ShortHostNames;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceHost;
+import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerIdMapping;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -22,7 +24,9 @@ import java.util.List;
 
 /**
  * Finds what must change before a source ensemble, which runs without Quorate, can be adopted in
- * place or migrated to new members. Each message also says how to fix the cause.
+ * place or migrated to new members. Each message also says how to fix the cause, and the messages
+ * are in the order in which the fixes work: an owner would undo all changes, and a prepared source
+ * ignores changes to its server list.
  */
 final class AdoptionBlockers {
   private static final ZooKeeperVersion MIN_VERSION = new ZooKeeperVersion(3, 6, 0);
@@ -33,24 +37,11 @@ final class AdoptionBlockers {
   private AdoptionBlockers() {}
 
   static List<String> of(SourceEnsemble source, AdoptionMode mode) {
-    if (source.objects().filter(objects -> objects.firstOrdinal() != 0).isPresent()) {
-      return List.of(
-          "The StatefulSet sets spec.ordinals.start, but Quorate can adopt or replace only pods that are numbered from 0. Migrate the"
-              + " source like virtual machines, with --servers, or "
-              + IMPORT_OFFLINE
-              + ".");
-    }
-    if (source.isStandalone() && (!mode.inPlace() || source.members().size() > 1)) {
-      return List.of(
-          "The source is a standalone server, which new members cannot join. It can only be adopted in place, as the only pod of"
-              + " its StatefulSet. Otherwise, "
-              + IMPORT_OFFLINE
-              + ".");
-    }
     List<String> blockers = new ArrayList<>();
+    checkServing(source, blockers);
+    source.objects().ifPresent(objects -> checkOwner(objects, blockers));
     checkMembers(source, blockers);
     blockers.addAll(SecurityBlockers.of(source, mode));
-    source.objects().ifPresent(objects -> checkOwner(objects, blockers));
     if (mode.inPlace()) {
       checkInPlaceAdoption(source, source.objects().orElseThrow(), blockers);
     } else {
@@ -59,7 +50,7 @@ final class AdoptionBlockers {
     return blockers;
   }
 
-  private static void checkMembers(SourceEnsemble source, List<String> blockers) {
+  private static void checkServing(SourceEnsemble source, List<String> blockers) {
     source
         .members()
         .forEach((name, member) -> {
@@ -69,6 +60,9 @@ final class AdoptionBlockers {
                     .formatted(name, reason));
           }
         });
+  }
+
+  private static void checkMembers(SourceEnsemble source, List<String> blockers) {
     source.versions().stream()
         .filter(text ->
             ZooKeeperVersion.parse(text).filter(v -> v.compareTo(MIN_VERSION) < 0).isPresent())
@@ -146,28 +140,32 @@ final class AdoptionBlockers {
   }
 
   private static void checkMigration(SourceEnsemble source, List<String> blockers) {
+    source.objects().ifPresent(objects -> checkCutover(objects, blockers));
+    source.committedConfig().ifPresent(config -> checkSizeAndIds(source, config, blockers));
+    checkHosts(source, blockers);
     if (source.needsPreparation()) {
       blockers.add(preparationBlocker(source));
     }
-    source
-        .committedConfig()
-        .ifPresent(config -> {
-          if (config.voters().size() < OriginRules.MIN_VOTERS_TO_MIGRATE
-              || config.voters().size() > Ensemble.MAX_VOTERS
-              || !config.observers().isEmpty()) {
-            blockers.add(
-                "The source must have %d to %d voters and no observers. Scale the source first."
-                    .formatted(OriginRules.MIN_VOTERS_TO_MIGRATE, Ensemble.MAX_VOTERS));
-          }
-          if (config.servers().getLast().id().value() >= ServerIdMapping.MAX_FIRST_VOTER_ID) {
-            blockers.add(
-                ("The new members need higher server IDs than the source, so all server IDs of"
-                        + " the source must be below %d. Change them on the source first.")
-                    .formatted(ServerIdMapping.MAX_FIRST_VOTER_ID));
-          }
-        });
-    source.servers().forEach(server -> checkHost(source, server, blockers));
-    source.objects().ifPresent(objects -> checkCutover(objects, blockers));
+  }
+
+  private static void checkSizeAndIds(
+      SourceEnsemble source, QuorumConfig config, List<String> blockers) {
+    // Pravega's operator changes the dynamic configuration itself.
+    boolean needsReset = config.version() != 0 && source.installer() != SourceInstaller.PRAVEGA;
+    String reset = needsReset ? " " + ShortHostNames.RESET_STEPS : "";
+    if (config.voters().size() < OriginRules.MIN_VOTERS_TO_MIGRATE
+        || config.voters().size() > Ensemble.MAX_VOTERS
+        || !config.observers().isEmpty()) {
+      blockers.add(
+          "The source must have %d to %d voters and no observers. Scale the source first.%s"
+              .formatted(OriginRules.MIN_VOTERS_TO_MIGRATE, Ensemble.MAX_VOTERS, reset));
+    }
+    if (config.servers().getLast().id().value() >= ServerIdMapping.MAX_FIRST_VOTER_ID) {
+      blockers.add(
+          ("The new members need higher server IDs than the source, so all server IDs of"
+                  + " the source must be below %d. Change them on the source first.%s")
+              .formatted(ServerIdMapping.MAX_FIRST_VOTER_ID, reset));
+    }
   }
 
   private static void checkCutover(SourceObjects objects, List<String> blockers) {
@@ -180,26 +178,22 @@ final class AdoptionBlockers {
         .forEach(blockers::add);
   }
 
-  private static void checkHost(SourceEnsemble source, ServerLine server, List<String> blockers) {
-    if (server.host().matches("[^.:]*|0\\.0\\.0\\.0") || isNamespaceLocal(source, server)) {
-      blockers.add(
-          ("The new members cannot resolve server.%s by the host name %s. Configure every"
-                  + " source server with its fully qualified domain name (FQDN) first.")
-              .formatted(server.id(), server.host()));
-    } else if (source.objects().isPresent()
-        && SourceHost.parse(server.host())
-            .filter(host -> host.belongsTo(source.namespace(), source.name()))
-            .isEmpty()) {
-      blockers.add(
-          ("%s is not the DNS name of a pod, so the cutover could not stop or redirect that server. Migrate the source"
-                  + " like virtual machines, with --servers.")
-              .formatted(server.host()));
+  private static void checkHosts(SourceEnsemble source, List<String> blockers) {
+    var shortNames = new ShortHostNames(source);
+    if (shortNames.exist()) {
+      blockers.add(shortNames.describe());
     }
-  }
-
-  /** The operator runs in a different namespace, where such a name does not resolve. */
-  private static boolean isNamespaceLocal(SourceEnsemble source, ServerLine server) {
-    return source.objects().isPresent() && server.host().matches("[^.]+\\.[^.]+");
+    source.servers().stream()
+        .filter(server -> source.objects().isPresent() && !shortNames.contains(server))
+        .filter(server ->
+            SourceHost.parse(server.host())
+                .filter(host -> host.belongsTo(source.namespace(), source.name()))
+                .isEmpty())
+        .forEach(server ->
+            blockers.add(
+                ("%s is not the DNS name of a pod, so the cutover could not stop or redirect that server. Migrate the source"
+                        + " like virtual machines, with --servers.")
+                    .formatted(server.host())));
   }
 
   private static String preparationBlocker(SourceEnsemble source) {

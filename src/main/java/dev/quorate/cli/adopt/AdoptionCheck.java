@@ -49,6 +49,12 @@ public record AdoptionCheck(
       Instant now) {
     var tables = ValidationTables.fromClasspath();
     var manifest = AdoptionManifest.of(source, mode, image, tables, json);
+    if (mode.isOffline()) {
+      String reason =
+          "%s To migrate the source, %s."
+              .formatted(mode.offlineReason().orElseThrow(), AdoptionBlockers.IMPORT_OFFLINE);
+      return new AdoptionCheck(source, mode, manifest, List.of(reason), "", List.of());
+    }
     var blockers = new ArrayList<>(AdoptionBlockers.of(source, mode));
     // With blockers, some fields are incomplete for a reason that is already listed.
     boolean isComplete = blockers.isEmpty();
@@ -67,18 +73,12 @@ public record AdoptionCheck(
             warnings.add(
                 problem
                     + " Restarts can trigger the bug, so give a newer image to adopt prepare and adopt rollback with --image."));
+    findLogGapWarning(source, mode).ifPresent(warnings::add);
     warnings.addAll(tlsWarnings(source));
     String policies = "";
     if (source.objects().isPresent()) {
       warnings.addAll(source.objects().get().owner().describe());
-      if (mode.inPlace()
-          && !source.isStandalone()
-          && SourcePreparation.prepare(source.objects().get().template()).isEmpty()) {
-        warnings.add(
-            "adopt rollback will not work, because it cannot enable dynamic reconfiguration in this pod template. To keep that option, "
-                + SourcePreparation.ROLLBACK_STEPS
-                + ".");
-      }
+      findRollbackWarning(source, mode).ifPresent(warnings::add);
       SourceNameRedirector.findPortProblem(SourceEnsembleReader.clientPort(source.settings()))
           .ifPresent(warnings::add);
       var selectors = new SelectorReview(source, mode, manifest.memberLabels(mode), json);
@@ -98,6 +98,31 @@ public record AdoptionCheck(
     return new AdoptionCheck(source, mode, manifest, blockers, policies, warnings);
   }
 
+  /** Returns whether the source survives the restart that a remedy may cause, as a paragraph. */
+  public String describeRestartSafety() {
+    return RestartSafety.QUESTION + " " + new RestartSafety(source).answer();
+  }
+
+  private static Optional<String> findRollbackWarning(SourceEnsemble source, AdoptionMode mode) {
+    return source
+        .objects()
+        .filter(_ -> mode.inPlace() && !source.isStandalone())
+        .filter(objects -> SourcePreparation.prepare(objects.template()).isEmpty())
+        .map(_ ->
+            "adopt rollback will not work, because it cannot enable dynamic reconfiguration in this pod template. To keep that option, "
+                + SourcePreparation.ROLLBACK_STEPS
+                + ".");
+  }
+
+  /** The preparation adds the setting, but restarts no source only for it. */
+  private static Optional<String> findLogGapWarning(SourceEnsemble source, AdoptionMode mode) {
+    return Optional.of(
+            "Unless the source servers have snapshotSizeFactor=-1, they can send a transaction log with a gap to a new member"
+                + " (ZOOKEEPER-2846). Add that line to each zoo.cfg, and restart the servers.")
+        .filter(_ -> !mode.inPlace() && !source.needsPreparation())
+        .filter(_ -> !SourcePreparation.disablesLogSync(source.settings()));
+  }
+
   /** Returns the one of the {@link #warnings} that concerns an unknown layout. */
   public Optional<String> layoutWarning() {
     return findLayoutWarning(source, mode);
@@ -105,6 +130,7 @@ public record AdoptionCheck(
 
   private static Optional<String> findLayoutWarning(SourceEnsemble source, AdoptionMode mode) {
     return SourceLayout.findDeviation(source)
+        .filter(_ -> !mode.isOffline())
         .map(deviation ->
             "The check does not recognize the source's layout (%s), so it may miss data or settings. %s"
                 .formatted(deviation, layoutAdvice(source, mode)));

@@ -4,10 +4,8 @@ import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceCredentials;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.text.ColorMode;
-import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
-import dev.quorate.model.ShellLine;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,9 +19,7 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
   public List<String> lines() {
     var source = check.source();
     var mode = check.mode();
-    var blockers = check.blockers();
     var textPage = new TextPage(colorMode);
-    String modeText = mode.inPlace() ? "be adopted in place" : "be migrated to new members";
     textPage.line(
         "%s in %s (%ssource: %s): %s"
             .formatted(
@@ -33,18 +29,22 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
                     ? ""
                     : "ZooKeeper %s, ".formatted(String.join(" and ", source.versions())),
                 source.installer().title(),
-                blockers.isEmpty()
-                    ? colorMode.style(Tone.GOOD, "can " + modeText)
-                    : colorMode.style(Tone.BAD, "cannot %s yet".formatted(modeText))));
-    if (source.objects().isPresent()) {
+                verdict()));
+    if (source.objects().isPresent() && !mode.isOffline()) {
       textPage.line(
           "Layout: "
               + (check.layoutWarning().isEmpty()
                   ? "recognized"
                   : colorMode.style(Tone.WARNING, "not recognized")));
     }
+    textPage.section(RestartSafety.QUESTION).paragraph("  ", new RestartSafety(source).answer());
     addListSection(textPage, "Why in-place adoption is not possible", mode.inPlaceBlockers());
-    addListSection(textPage, "Fix these problems first", blockers);
+    addListSection(
+        textPage,
+        mode.isOffline()
+            ? "Why the running source cannot be taken over"
+            : "Fix these problems first",
+        check.blockers());
     if (!check.policiesToAdd().isEmpty()) {
       textPage.section("NetworkPolicies to add").lines(check.policiesToAdd().lines().toList());
     }
@@ -54,12 +54,23 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
     addListSection(
         textPage, "Settings that are not carried over", check.manifest().notCarriedOver());
     textPage.section("Next steps");
-    var steps = steps(source, mode);
+    var steps = new NextSteps(check).list();
     for (int i = 0; i < steps.size(); i++) {
-      textPage.paragraph("  %d. ".formatted(i + 1), "     ", steps.get(i));
+      textPage.paragraph("  %d. ".formatted(i + 1), "     ", steps.get(i).text());
+      steps.get(i).commands().forEach(command -> textPage.line("       " + command));
     }
     textPage.blankLine().lines(check.manifest().yaml().lines().toList());
     return textPage.toLines();
+  }
+
+  private String verdict() {
+    if (check.mode().isOffline()) {
+      return colorMode.style(Tone.WARNING, "must be migrated offline");
+    }
+    String method = check.mode().inPlace() ? "be adopted in place" : "be migrated to new members";
+    return check.blockers().isEmpty()
+        ? colorMode.style(Tone.GOOD, "can " + method)
+        : colorMode.style(Tone.BAD, "cannot %s yet".formatted(method));
   }
 
   private static void addListSection(TextPage textPage, String title, List<String> items) {
@@ -69,35 +80,9 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
     }
   }
 
-  private List<String> steps(SourceEnsemble source, AdoptionMode mode) {
-    var hints = new CommandHints(mode.namespace(), mode.name());
-    List<String> steps = new ArrayList<>();
-    steps.add(
-        "Back up the source. To change the manifest below, save it with --manifest, edit it and apply it.");
-    String image = check.manifest().resource().getSpec().image();
-    String imageOption = image == null ? "" : " " + ShellLine.format("--image %s", image);
-    steps.add("Start: " + startCommand(source, mode, hints) + imageOption);
-    if (!mode.inPlace()) {
-      steps.add("Replace the source's servers: " + hints.command("adopt cutover"));
-    }
-    steps.add("Check your applications, and finish: " + hints.command("adopt finish"));
-    return steps;
-  }
-
   private static List<String> effectsOnClients(SourceEnsemble source, AdoptionMode mode) {
     List<String> effects = new ArrayList<>();
-    if (!mode.inPlace()) {
-      effects.add(
-          "Each source server stops after a new member has replaced it. Its clients"
-              + " reconnect to a different member and keep their sessions.");
-    } else if (source.members().size() == 1) {
-      effects.add(
-          "The ensemble is unavailable while its only member restarts. Clients keep their sessions if their session timeout is longer than the restart.");
-    } else {
-      effects.add(
-          "The members restart once, one at a time. Clients reconnect"
-              + " to a different member and keep their sessions.");
-    }
+    effects.add(effectOnSessions(source, mode));
     if (source.settings().find("skipACL").filter("yes"::equals).isPresent()) {
       effects.add(
           "ACLs will be enforced; the source ignores them (skipACL). A client without permission for a"
@@ -110,12 +95,29 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
         mode.inPlace() && source.credentials().hasSasl()
             ? "The members will run the ZooKeeper version in spec.version, which is safe for SASL."
             : "The members will run the operator's default ZooKeeper version, unless you set spec.version.");
-    effects.add(
-        mode.inPlace()
-            ? "Pod names, volumes and the addresses of the client Services do not change."
-            : "The new members have new DNS names, and the source servers must be able to reach"
-                + " them on ports 2888 and 3888. The source volumes are not changed.");
+    if (!mode.isOffline()) {
+      effects.add(
+          mode.inPlace()
+              ? "Pod names, volumes and the addresses of the client Services do not change."
+              : "The new members have new DNS names, and the source servers must be able to reach"
+                  + " them on ports 2888 and 3888. The source volumes are not changed.");
+    }
     return effects;
+  }
+
+  private static String effectOnSessions(SourceEnsemble source, AdoptionMode mode) {
+    if (mode.isOffline()) {
+      return "Clients are stopped during the migration, and get a new address. Znodes and ACLs stay, but sessions,"
+          + " ephemeral znodes, SASL logins and certificates do not.";
+    }
+    if (!mode.inPlace()) {
+      return "Each source server stops after a new member has replaced it. Its clients"
+          + " reconnect to a different member and keep their sessions.";
+    }
+    return source.members().size() == 1
+        ? "The ensemble is unavailable while its only member restarts. Clients keep their sessions if their session timeout is longer than the restart."
+        : "The members restart once, one at a time. Clients reconnect"
+            + " to a different member and keep their sessions.";
   }
 
   private static List<String> effectsOfCredentials(SourceCredentials credentials) {
@@ -130,15 +132,5 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
           "After adopt finish, the members restart up to five more times, to use the operator's certificates between them.");
     }
     return effects;
-  }
-
-  private static String startCommand(SourceEnsemble source, AdoptionMode mode, CommandHints hints) {
-    if (source.objects().isEmpty()) {
-      return hints.command("adopt start", "--servers", String.join(",", source.members().keySet()));
-    }
-    return mode.inPlace()
-        ? hints.command("adopt start")
-        : new CommandHints(source.namespace(), source.name())
-            .command("adopt start", "--to", mode.namespace() + "/" + mode.name());
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ServerConfig;
+import dev.quorate.ensemble.state.SourceDirectories;
 import dev.quorate.model.CommonMetadata;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -125,7 +126,12 @@ public final class LiveObjects {
             ? ServerConfig.parse(configMap.getData())
             : Optional.empty(),
         isMountable(object) ? Optional.of(CommonMetadata.recordedOn(meta)) : Optional.empty(),
-        controllerRevision(object));
+        controllerRevision(object),
+        sourceDirectories(object));
+  }
+
+  private static Optional<SourceDirectories> sourceDirectories(HasMetadata object) {
+    return object instanceof Pod pod ? SourceDirectoriesReader.read(pod) : Optional.empty();
   }
 
   private static boolean isMountable(HasMetadata object) {

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param commonMetadata what a Secret or ConfigMap has from {@code spec.commonMetadata}
  * @param controllerRevision the template revision of the StatefulSet controller: for a pod, the one
  *     in its label; for a StatefulSet, that of its current template
+ * @param sourceDirectories where the server keeps its files, for a pod that is to be adopted
  */
 public record LiveObject(
     String kind,
@@ -40,7 +41,8 @@ public record LiveObject(
     Optional<Quantity> storageRequest,
     Optional<ServerConfig> serverConfig,
     Optional<CommonMetadata> commonMetadata,
-    Optional<String> controllerRevision) {
+    Optional<String> controllerRevision,
+    Optional<SourceDirectories> sourceDirectories) {
   /** A fact about the content of an object. */
   public enum Flag {
     /** A PVC is annotated as belonging to a member that has left. */

@@ -10,6 +10,7 @@ import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.adopt.source.SourceServer;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.ensemble.validation.EnsembleValidator;
@@ -23,6 +24,7 @@ import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.VolumePath;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -62,8 +64,13 @@ public record AdoptionManifest(
     var config =
         ConfigCarryOver.of(source.settings().withoutSecurity(), tables.configKeys(), notes);
     var credentials = new CredentialsCarryOver(source.credentials(), mode);
+    if (SourcePreparation.disablesLogSync(source.settings())) {
+      config.remove(SourcePreparation.LOG_SYNC_KEY);
+      notes.add(
+          SourcePreparation.LOG_SYNC_KEY + ": members are safe from ZOOKEEPER-2846 without it");
+    }
     Map<String, Object> spec =
-        mode.inPlace() ? inPlaceSpec(source, credentials, tables) : migrationSpec(source);
+        mode.inPlace() ? inPlaceSpec(source, credentials, tables) : newMembersSpec(source, mode);
     if (!image.isEmpty()) {
       spec.put("image", image);
     }
@@ -121,7 +128,7 @@ public record AdoptionManifest(
         "from", source.installer() == SourceInstaller.PRAVEGA ? "PravegaOperator" : "StatefulSet");
     objects
         .locate(source.settings().dataDir())
-        .map(SourceObjects.VolumePath::path)
+        .map(VolumePath::path)
         .filter(folder -> !folder.isEmpty())
         .ifPresent(folder -> adopt.put("subPath", folder));
     var services =
@@ -148,7 +155,11 @@ public record AdoptionManifest(
     return spec;
   }
 
-  private static Map<String, Object> migrationSpec(SourceEnsemble source) {
+  private static Map<String, Object> newMembersSpec(SourceEnsemble source, AdoptionMode mode) {
+    if (mode.isOffline()) {
+      // A local file can be restored only into a single voter.
+      return new LinkedHashMap<>(Map.of("replicas", 1));
+    }
     var servers = source.servers();
     int highestId = servers.isEmpty() ? 0 : servers.getLast().id().value();
     var lines = servers.stream().map(server -> withClientPort(source, server).render()).toList();

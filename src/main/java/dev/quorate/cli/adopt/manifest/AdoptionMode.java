@@ -16,6 +16,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.VolumePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +26,19 @@ import java.util.TreeMap;
 
 /**
  * How Quorate takes over an existing ensemble: in place if nothing prevents that, otherwise by
- * migration to new members.
+ * migration to new members, or else offline.
  *
  * @param inPlaceBlockers why it cannot keep its pods and volumes; empty if it can, or if the user
  *     asked for a migration
+ * @param offlineReason why the source can only be migrated offline; empty for the other methods
  * @param namespace the namespace of the new ZookeeperCluster
  */
 public record AdoptionMode(
-    boolean inPlace, List<String> inPlaceBlockers, String namespace, String name) {
+    boolean inPlace,
+    List<String> inPlaceBlockers,
+    Optional<String> offlineReason,
+    String namespace,
+    String name) {
 
   /**
    * Returns a migration to the cluster that the user named.
@@ -48,7 +54,15 @@ public record AdoptionMode(
                   + " name or namespace for the new ZookeeperCluster.")
               .formatted(source.name()));
     }
-    return new AdoptionMode(false, List.of(), target.namespace(), target.cluster());
+    return toNewMembers(source, target.namespace(), target.cluster());
+  }
+
+  private static AdoptionMode toNewMembers(SourceEnsemble source, String namespace, String name) {
+    return new AdoptionMode(false, List.of(), OfflineReasons.find(source, false), namespace, name);
+  }
+
+  public boolean isOffline() {
+    return offlineReason.isPresent();
   }
 
   /** Parses {@code name} or {@code namespace/name}. The result has no cluster domain. */
@@ -69,14 +83,21 @@ public record AdoptionMode(
   /** Chooses the least costly mode: in place if possible. */
   public static AdoptionMode of(SourceEnsemble source) {
     if (source.objects().isEmpty()) {
-      return new AdoptionMode(false, List.of(), source.namespace(), source.name());
+      return toNewMembers(source, source.namespace(), source.name());
     }
-    var reasons = findInPlaceBlockers(source, source.objects().get());
+    var objects = source.objects().get();
+    var reasons = findInPlaceBlockers(source, objects);
+    var offline = OfflineReasons.find(source, reasons.isEmpty());
+    boolean inPlace = reasons.isEmpty() && offline.isEmpty();
+    // A user who tried to remove these reasons would replace a pod, and lose its data.
+    boolean isEditUnsafe =
+        objects.isDeployment() || (offline.isPresent() && !source.ephemeralDirectories().isEmpty());
     return new AdoptionMode(
-        reasons.isEmpty(),
-        reasons,
+        inPlace,
+        isEditUnsafe ? List.of() : reasons,
+        offline,
         source.namespace(),
-        reasons.isEmpty() ? source.name() : migrationName(source));
+        inPlace ? source.name() : migrationName(source));
   }
 
   /** Returns the name that is suggested for the new cluster of a migration. */
@@ -140,15 +161,14 @@ public record AdoptionMode(
             && (log.equals(data)
                 || objects
                     .locate(log)
-                    .equals(
-                        Optional.of(
-                            new SourceObjects.VolumePath(MemberMount.DATALOG.volume(), ""))));
+                    .equals(Optional.of(new VolumePath(MemberMount.DATALOG.volume(), ""))));
     return fits
         ? Optional.empty()
         : Optional.of(
             ("The source has dataDir %s, dataLogDir %s and the"
                     + " volumeClaimTemplates %s. Quorate requires both directories on a"
-                    + " template named data, or on two templates named data and datalog.")
+                    + " template named data, or on two templates named data and datalog. Do not change"
+                    + " dataDir or dataLogDir for this, because the servers would start without their data.")
                 .formatted(data, log, templates));
   }
 

@@ -2,6 +2,7 @@ package dev.quorate.cli.adopt.source;
 
 import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerMode;
@@ -41,6 +42,24 @@ public record SourceEnsemble(
 
   public boolean isStandalone() {
     return servingMembers().anyMatch(member -> member.mode() == ServerMode.STANDALONE);
+  }
+
+  /** Returns whether a restarted server could copy the data from a quorum of other servers. */
+  public boolean isRedundant() {
+    return !isStandalone() && members.size() >= OriginRules.MIN_VOTERS_TO_MIGRATE;
+  }
+
+  /** Returns dataDir and any separate dataLogDir; empty unless their absolute paths are known. */
+  public List<String> directories() {
+    var directories = Stream.of(settings.dataDir(), settings.dataLogDir()).distinct().toList();
+    return directories.stream().allMatch(path -> path.startsWith("/")) ? directories : List.of();
+  }
+
+  /** Returns the {@link #directories} that are lost when a pod is replaced. */
+  public List<String> ephemeralDirectories() {
+    return objects.stream()
+        .flatMap(found -> directories().stream().filter(path -> !found.isPersistent(path)))
+        .toList();
   }
 
   /** Returns the server list that the leader reports. */

@@ -13,13 +13,18 @@ import dev.quorate.zookeeper.AclSample;
 import dev.quorate.zookeeper.ConfReport;
 import dev.quorate.zookeeper.DigestMd5Login;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Reads one {@link SourceEnsemble}: its Kubernetes objects, its settings and its servers' reports.
@@ -68,20 +73,21 @@ public final class SourceEnsembleReader {
   }
 
   /**
-   * Reads the ensemble that the StatefulSet with this name runs.
+   * Reads the ensemble that the StatefulSet or the Deployment with this name runs.
    *
    * @param targetNamespace the namespace of the new ZookeeperCluster
    */
   public SourceEnsemble read(String name, String targetNamespace) {
-    var statefulSet = requireUnmanagedStatefulSet(client, namespace, name);
+    var statefulSet =
+        findDeployment(name).orElseGet(() -> requireUnmanagedStatefulSet(client, namespace, name));
     var objects = new SourceObjectsReader(client, statefulSet, unread).read(targetNamespace);
-    var process = ServerProcess.read(target(statefulSet, name + "-0"));
+    var podNames = podNames(objects);
+    var process =
+        ServerProcess.read(target(statefulSet, podNames.stream().findFirst().orElse(name + "-0")));
     var settings = process.ifKnown().orElseGet(objects.template()::read);
     int port = clientPort(settings);
     Map<String, Probed<SourceServer>> members = new TreeMap<>();
-    for (int n = 0; n < objects.replicas(); n++) {
-      members.put(name + "-" + n, pods.query(pod(name + "-" + n), port, this::probe));
-    }
+    podNames.forEach(pod -> members.put(pod, pods.query(pod(pod), port, this::probe)));
     var acls = firstServing(members).map(pod -> pods.query(pod(pod), port, this::readAcls));
     var credentials = SourceCredentials.NONE;
     if (process instanceof Probed.Unknown<?>(String reason)) {
@@ -97,6 +103,52 @@ public final class SourceEnsembleReader {
         members,
         acls,
         credentials);
+  }
+
+  /** Returns a Deployment in the form of a StatefulSet, unless a StatefulSet has its name. */
+  private Optional<StatefulSet> findDeployment(String name) {
+    if (client.apps().statefulSets().inNamespace(namespace).withName(name).get() != null) {
+      return Optional.empty();
+    }
+    return readDeployment(name)
+        .map(deployment ->
+            new StatefulSetBuilder()
+                .withKind(SourceObjects.DEPLOYMENT)
+                .withMetadata(deployment.getMetadata())
+                .withNewSpec()
+                .withReplicas(deployment.getSpec().getReplicas())
+                .withSelector(deployment.getSpec().getSelector())
+                .withTemplate(deployment.getSpec().getTemplate())
+                .endSpec()
+                .build());
+  }
+
+  /** A user who may not read Deployments has more likely mistyped the name of a StatefulSet. */
+  private Optional<Deployment> readDeployment(String name) {
+    try {
+      return Optional.ofNullable(
+          client.apps().deployments().inNamespace(namespace).withName(name).get());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private List<String> podNames(SourceObjects objects) {
+    var statefulSet = objects.statefulSet();
+    if (objects.isDeployment()) {
+      var selected =
+          client
+              .pods()
+              .inNamespace(namespace)
+              .withLabelSelector(statefulSet.getSpec().getSelector());
+      return selected.list().getItems().stream().map(pod -> pod.getMetadata().getName()).toList();
+    }
+    return IntStream.range(0, objects.replicas())
+        .mapToObj(n -> statefulSet.getMetadata().getName() + "-" + (objects.firstOrdinal() + n))
+        .toList();
   }
 
   private SourceCredentials readCredentials(

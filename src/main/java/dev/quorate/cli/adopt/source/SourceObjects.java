@@ -2,15 +2,15 @@ package dev.quorate.cli.adopt.source;
 
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServiceClientPort;
+import dev.quorate.model.VolumePath;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,15 +36,15 @@ public record SourceObjects(
     boolean ignoresFsGroup,
     List<HasMetadata> neighbors) {
 
-  /**
-   * Where a directory of the server is stored.
-   *
-   * @param path relative to the root of the volume
-   */
-  public record VolumePath(String volume, String path) {}
+  static final String DEPLOYMENT = "Deployment";
 
   public StatefulSet statefulSet() {
     return template.statefulSet();
+  }
+
+  /** Returns whether the {@link #statefulSet} only stands in for a Deployment. */
+  public boolean isDeployment() {
+    return DEPLOYMENT.equals(statefulSet().getKind());
   }
 
   public int replicas() {
@@ -108,21 +108,22 @@ public record SourceObjects(
         .filter(service -> selects(service, podLabels(), statefulSet().getMetadata().getName()));
   }
 
-  /** Finds the innermost mount that contains a directory. */
+  /** Returns where a directory of the server is stored; empty if it is on no volume. */
   public Optional<VolumePath> locate(String directory) {
-    return StatefulSetSettings.serverContainer(statefulSet()).getVolumeMounts().stream()
-        .filter(mount -> (directory + "/").startsWith(mountPoint(mount) + "/"))
-        .max(Comparator.comparingInt(mount -> mountPoint(mount).length()))
-        .map(mount ->
-            new VolumePath(
-                mount.getName(),
-                (Objects.requireNonNullElse(mount.getSubPath(), "")
-                        + directory.substring(mountPoint(mount).length()))
-                    .replaceAll("^/+|/+$", "")));
+    return VolumePath.locate(StatefulSetSettings.serverContainer(statefulSet()), directory);
   }
 
-  private static String mountPoint(VolumeMount mount) {
-    return mount.getMountPath().replaceFirst("/+$", "");
+  /** Returns whether a directory of the server outlives its pod. */
+  boolean isPersistent(String directory) {
+    var volumes = statefulSet().getSpec().getTemplate().getSpec().getVolumes();
+    var persistent =
+        Stream.concat(
+                pvcTemplateNames().stream(),
+                volumes.stream()
+                    .filter(volume -> volume.getEmptyDir() == null && volume.getEphemeral() == null)
+                    .map(Volume::getName))
+            .toList();
+    return locate(directory).filter(place -> persistent.contains(place.volume())).isPresent();
   }
 
   /** Returns whether a Service routes clients to all pods of the StatefulSet. */

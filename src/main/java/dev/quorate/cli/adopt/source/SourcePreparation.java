@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 /**
  * Changes the pod template of a source so that its servers can share an ensemble with Quorate's
  * members: they allow dynamic reconfiguration and the commands {@code conf} and {@code mntr}, and
- * use a majority quorum. They also get shorter election timeouts. All other settings stay as they
- * are.
+ * use a majority quorum. They also get shorter election timeouts, and the protection from
+ * ZOOKEEPER-2846. All other settings stay as they are.
  */
 public final class SourcePreparation {
   /** What to do for a source whose pod template cannot be changed automatically. */
   public static final String MANUAL_STEPS =
-      "add reconfigEnabled=true to each zoo.cfg, add srvr, conf and mntr to 4lw.commands.whitelist, make the directory of"
+      "add reconfigEnabled=true and snapshotSizeFactor=-1 to each zoo.cfg, add srvr, conf and mntr to 4lw.commands.whitelist, make the directory of"
           + " zoo.cfg writable for the server, and restart the servers one at a time, the leader last";
 
   /** What to do so that such a source's servers can join the members in a rollback. */
@@ -34,8 +34,11 @@ public final class SourcePreparation {
       "make the start script in the container's command or in its ConfigMap add reconfigEnabled=true to zoo.cfg, in a directory that"
           + " the server may write to";
 
-  private static final String EXTRA_VARIABLE = "ZOO_CFG_EXTRA";
-  private static final String RECONFIG = "reconfigEnabled=true";
+  /** With the value -1, a server never sends its log files, which may have a gap. */
+  public static final String LOG_SYNC_KEY = "snapshotSizeFactor";
+
+  static final String EXTRA_VARIABLE = "ZOO_CFG_EXTRA";
+  static final String RECONFIG = "reconfigEnabled=true";
 
   /**
    * By default, a follower gives up on a new leader after half a second. A slower leader then waits
@@ -44,6 +47,10 @@ public final class SourcePreparation {
    */
   public static final List<String> FAST_ELECTION =
       List.of("leaderConnectDelayDuringRetryMs=200", "leader.maxTimeToWaitForEpoch=2000");
+
+  /** What the servers get in addition to the settings that a migration requires. */
+  static final List<String> SAFEGUARDS =
+      Stream.concat(FAST_ELECTION.stream(), Stream.of(LOG_SYNC_KEY + "=-1")).toList();
 
   private static final String WRITABLE_CONFIG = "writable-config";
   private static final String WHITELIST_VARIABLE = "ZOO_4LW_COMMANDS_WHITELIST";
@@ -87,6 +94,11 @@ public final class SourcePreparation {
     return statefulSet.getMetadata().getAnnotations().containsKey(Labels.UPDATE_STRATEGY);
   }
 
+  /** Returns whether servers with these settings are safe from ZOOKEEPER-2846. */
+  public static boolean disablesLogSync(ServerSettings settings) {
+    return settings.find(LOG_SYNC_KEY).filter(factor -> factor.startsWith("-")).isPresent();
+  }
+
   /** Returns whether these settings allow dynamic reconfiguration and the required commands. */
   static boolean isPrepared(ServerSettings settings) {
     return settings.isEnabled("reconfigEnabled")
@@ -122,11 +134,11 @@ public final class SourcePreparation {
     }
     return switch (SourceInstaller.of(changed)) {
       case BITNAMI -> {
-        addFastElectionOptions("SERVER_JVMFLAGS");
+        addSafeguardOptions("SERVER_JVMFLAGS");
         yield setVariables("ZOO_RECONFIG_ENABLED", "yes", WHITELIST_VARIABLE);
       }
       case PULSAR -> {
-        addFastElectionOptions("OPTS");
+        addSafeguardOptions("OPTS");
         yield setVariables(
             "PULSAR_PREFIX_reconfigEnabled", "true", "PULSAR_PREFIX_" + ServerSettings.WHITELIST);
       }
@@ -143,14 +155,15 @@ public final class SourcePreparation {
         : script.contains(RECONFIG);
   }
 
-  /** The options only shorten the election, so a variable that cannot be read stays as it is. */
-  private void addFastElectionOptions(String variable) {
+  /** A migration also works without the options, so a variable that cannot be read stays. */
+  private void addSafeguardOptions(String variable) {
     if (isReadable(variable)) {
       String options =
-          FAST_ELECTION.stream()
+          SAFEGUARDS.stream()
               .map(setting -> " -Dzookeeper." + setting)
               .collect(Collectors.joining());
-      setVariable(variable, (source.environment().getOrDefault(variable, "") + options).strip());
+      setVariable(
+          server, variable, (source.environment().getOrDefault(variable, "") + options).strip());
     }
   }
 
@@ -158,7 +171,7 @@ public final class SourcePreparation {
   private String extraConfig() {
     String current = source.environment().getOrDefault(EXTRA_VARIABLE, "");
     String override = current.contains(ServerSettings.WHITELIST) ? " " + whitelistLine() : "";
-    return (current + " " + RECONFIG + " " + String.join(" ", FAST_ELECTION) + override).strip();
+    return (current + " " + RECONFIG + " " + String.join(" ", SAFEGUARDS) + override).strip();
   }
 
   private String whitelistLine() {
@@ -166,9 +179,9 @@ public final class SourcePreparation {
   }
 
   private boolean setVariables(String name, String value, String whitelistVariable) {
-    setVariable(name, value);
+    setVariable(server, name, value);
     if (!settings.whitelist().contains("*")) {
-      setVariable(whitelistVariable, whitelist());
+      setVariable(server, whitelistVariable, whitelist());
     }
     return settings.whitelist().contains("*") || isReadable(whitelistVariable);
   }
@@ -184,7 +197,7 @@ public final class SourcePreparation {
             () -> original.getEnvFrom().stream().allMatch(from -> from.getSecretRef() == null));
   }
 
-  private void setVariable(String name, String value) {
+  static void setVariable(Container server, String name, String value) {
     server.getEnv().removeIf(variable -> variable.getName().equals(name));
     server.getEnv().add(new EnvVar(name, value, null));
   }
@@ -208,8 +221,7 @@ public final class SourcePreparation {
 
   private String appendSettings(String file) {
     return "printf '\\n%%s\\n' '%s' '%s' %s >>%s"
-        .formatted(
-            RECONFIG, whitelistLine().replace("'", ""), String.join(" ", FAST_ELECTION), file);
+        .formatted(RECONFIG, whitelistLine().replace("'", ""), String.join(" ", SAFEGUARDS), file);
   }
 
   /**

@@ -18,6 +18,12 @@ import java.util.stream.Stream;
  * for it.
  */
 public record MigrationRollback(Steps steps, Takeover takeover) {
+  private static final String COMMAND_STARTS_SERVERS =
+      "If this command ends early, the rollback stays requested, but no further source server starts.";
+  private static final String USER_STARTS_SERVERS =
+      "The source runs elsewhere, so you must start its stopped servers. Start each with the data and configuration that it had, and only"
+          + " when this command names it. Two servers that start together can form a separate ensemble. If this command ends early, the"
+          + " rollback stays requested.";
 
   /** Returns the votes and the clients to the source. The new members keep following it. */
   public void run() {
@@ -42,8 +48,10 @@ public record MigrationRollback(Steps steps, Takeover takeover) {
           .forEach(ordinal -> servers.start(source.get(), ordinal));
     }
     steps.say(
-        "The rollback discards no data. If this command ends early, the rollback stays requested, but no further source server starts. To cancel it: "
-            + takeover.command("cutover"));
+        "The rollback discards no data. %s To cancel it: %s"
+            .formatted(
+                source.isPresent() ? COMMAND_STARTS_SERVERS : USER_STARTS_SERVERS,
+                takeover.command("cutover")));
     steps.runUntilDone(this::decide);
     takeover
         .sourceStatefulSet()

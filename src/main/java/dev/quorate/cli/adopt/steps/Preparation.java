@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.cli.adopt.AdoptionCheck;
+import dev.quorate.cli.adopt.source.ShortHostNames;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceMembership;
@@ -28,11 +29,54 @@ public record Preparation(Steps steps, Optional<String> image) {
   /** Prepares the StatefulSet with this name. */
   public void run(String name) {
     var source = read(name);
+    if (source.objects().orElseThrow().isDeployment() || !source.isRedundant()) {
+      throw refusal(
+          "Only a StatefulSet with at least 3 servers in one ensemble can be migrated to new members; kubectl zk adopt check shows the alternatives");
+    }
+    if (!new ShortHostNames(source).areInDynamicConfig()) {
+      prepare(source);
+      return;
+    }
+    resetServerList(source);
+    if (steps.isDryRun()) {
+      steps.change("Prepare the source in a second rolling restart", () -> {});
+      steps.conclude("");
+    } else {
+      prepare(read(name));
+    }
+  }
+
+  /** The servers use the list in their pod template only when none has dynamic reconfiguration. */
+  private void resetServerList(SourceEnsemble source) {
+    var statefulSet = source.objects().orElseThrow().statefulSet();
+    var template = withImage(withQualifiedNames(source), image).getSpec().getTemplate();
+    if (!SourcePreparation.isInProgress(statefulSet)) {
+      requireSafeToRestart(source, statefulSet);
+    }
+    new SourceServers(steps).publishUnreadyPods(statefulSet);
+    steps.change(
+        "Qualify the host names in the pod template, and disable dynamic reconfiguration until all servers have them",
+        statefulSet,
+        live -> SourceRestart.begin(live, template, steps.json()));
+    new SourceRestart(steps, statefulSet, Optional.empty()).run(_ -> {});
+  }
+
+  private static StatefulSet withQualifiedNames(SourceEnsemble source) {
+    var names = new ShortHostNames(source);
+    return names.exist() || names.areInDynamicConfig()
+        ? names
+            .qualify()
+            .orElseThrow(() -> new Steps.Stopped("Nothing was changed. " + names.describe()))
+        : source.objects().orElseThrow().statefulSet();
+  }
+
+  private void prepare(SourceEnsemble source) {
+    String name = source.name();
     var statefulSet = source.objects().orElseThrow().statefulSet();
     var current = statefulSet.getSpec().getTemplate();
     boolean isResumed = SourcePreparation.isInProgress(statefulSet);
     boolean needsNoTemplate = image.isEmpty() && (isResumed || !source.needsPreparation());
-    var prepared = preparedTemplate(steps, statefulSet, image);
+    var prepared = preparedTemplate(steps, withQualifiedNames(source), image);
     if (prepared.isEmpty() && !needsNoTemplate) {
       throw new Steps.Stopped(
           "Nothing was changed, because this command cannot configure the image or the start script of %s. Instead, %s."
@@ -60,7 +104,7 @@ public record Preparation(Steps steps, Optional<String> image) {
     new SourceServers(steps).publishUnreadyPods(statefulSet);
     if (changesTemplate) {
       steps.change(
-          "Enable dynamic reconfiguration and the commands conf and mntr in the pod template",
+          "Prepare the pod template: dynamic reconfiguration, the commands conf and mntr, and qualified host names",
           statefulSet,
           live -> SourceRestart.begin(live, template, steps.json()));
     }
@@ -96,6 +140,11 @@ public record Preparation(Steps steps, Optional<String> image) {
   private void reportResult(SourceEnsemble source) {
     source.members().forEach(Preparation::requireKnown);
     requireKnown("the server list", source.membership());
+    if (new ShortHostNames(source).exist()) {
+      throw new Steps.Stopped(
+          "The running servers of %s still have short host names, although the pod template has qualified ones. If a volume keeps their zoo.cfg, correct the names there. %s"
+              .formatted(source.name(), ShortHostNames.RESET_STEPS));
+    }
     if (source.needsPreparation()) {
       throw new Steps.Stopped(
           "The running servers of %s are not prepared, and this command can change nothing more. %s."
@@ -140,10 +189,6 @@ public record Preparation(Steps steps, Optional<String> image) {
   }
 
   private void requireSafeToRestart(SourceEnsemble source, StatefulSet statefulSet) {
-    if (statefulSet.getSpec().getReplicas() < 3) {
-      throw refusal(
-          "A source with fewer than 3 servers cannot be migrated to new members; kubectl zk adopt check shows the alternatives");
-    }
     if (!statefulSet.getMetadata().getOwnerReferences().isEmpty()) {
       throw refusal(
           "A controller owns the StatefulSet, and would revert the change. Change the owner's resource instead");

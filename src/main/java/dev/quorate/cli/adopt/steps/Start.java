@@ -63,8 +63,8 @@ public record Start(Steps steps) {
   private static void requireNoBlockers(AdoptionCheck check) {
     if (!check.blockers().isEmpty()) {
       throw new Steps.Stopped(
-          "Nothing was changed. Fix these problems first:\n- "
-              + String.join("\n- ", check.blockers()));
+          "Nothing was changed.\n%s\nFix these problems first:\n- %s"
+              .formatted(check.describeRestartSafety(), String.join("\n- ", check.blockers())));
     }
   }
 

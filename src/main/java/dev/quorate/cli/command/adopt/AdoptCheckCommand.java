@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
     name = "check",
     description = {
       "Check whether Quorate can take over an ensemble.",
-      "Shows whether the ensemble can be adopted in place or must be migrated to"
-          + " new members, what you must fix first, the effect on clients, and the"
+      "Shows whether the ensemble can be adopted in place, or must be migrated to new members or offline."
+          + " Also shows whether a restart is safe, what you must fix first, the effect on clients, and the"
           + " ZookeeperCluster manifest to apply. Changes nothing."
     },
     footerHeading = "%nExamples:%n",
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the ensemble can be adopted or migrated",
-      "1:you must fix the listed problems first",
+      "1:you must fix the listed problems first, or migrate offline",
       "2:invalid usage, StatefulSet not found, permission denied, or Kubernetes API unreachable"
     })
 final class AdoptCheckCommand extends KubernetesCommand {
@@ -59,6 +59,7 @@ final class AdoptCheckCommand extends KubernetesCommand {
       context.err().flush();
     }
     if (manifest && !blockers.isEmpty()) {
+      context.err().println(check.describeRestartSafety());
       context.err().print(Lines.join(blockers));
       context.err().flush();
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Prepare a source for a migration to new members.",
-      "Enables dynamic reconfiguration and the conf and mntr commands in the pod template of the source. Then restarts one pod at a time, waits until it has synced, and restarts the leader last."
+      "Enables dynamic reconfiguration and the conf and mntr commands in the pod template of the source, and qualifies short host names. Then restarts one pod at a time, waits until it has synced, and restarts the leader last."
     },
     footerHeading = "%nExamples:%n",
     footer = {

@@ -18,7 +18,7 @@ final class SourceOptions {
   @Parameters(
       paramLabel = "NAME",
       description =
-          "Name of the StatefulSet of the existing ensemble. With"
+          "Name of the StatefulSet or Deployment of the existing ensemble. With"
               + " --servers: name of the new ZookeeperCluster.")
   private String name;
 

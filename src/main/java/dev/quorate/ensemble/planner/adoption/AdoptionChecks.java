@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Adoption;
+import dev.quorate.model.DataLayout;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.QuorumConfig;
@@ -111,6 +112,7 @@ final class AdoptionChecks {
         .or(() -> checkNoPvcTerminating(state))
         .or(() -> checkStorageMatches(ensemble, state))
         .or(() -> checkNoExtraVolumes(state))
+        .or(() -> checkDirectories(ensemble, state))
         .or(() -> checkNotStandalone(state))
         .or(() -> checkServerIds(ensemble.names(), reportedServers(state)))
         .or(() -> checkAllVotersSynced(state))
@@ -186,6 +188,22 @@ final class AdoptionChecks {
                 ("the members have PVCs from the volumeClaimTemplate %s, which"
                         + " they would lose in an in-place adoption; %s")
                     .formatted(name, MIGRATION_ADVICE)));
+  }
+
+  /** Members with ephemeral storage start empty, wherever the previous servers had their files. */
+  private static Optional<Blocker> checkDirectories(Ensemble ensemble, ObservedState state) {
+    if (ensemble.hasEphemeralStorage()) {
+      return Optional.empty();
+    }
+    return state.objects().stream()
+        .flatMap(pod ->
+            pod
+                .sourceDirectories()
+                .map(actual -> new DirectoryCheck(pod.name(), actual, DataLayout.of(ensemble)))
+                .flatMap(DirectoryCheck::findDifference)
+                .stream())
+        .findFirst()
+        .flatMap(AdoptionChecks::blocked);
   }
 
   /** With one volume, a member would start from its last snapshot, without the later writes. */

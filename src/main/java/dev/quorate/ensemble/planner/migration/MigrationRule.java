@@ -167,7 +167,7 @@ public final class MigrationRule implements PlanningRule {
                       .formatted(name)));
       case AWAIT ->
           sourceServer
-              .map(server -> waitForSourceServer(input, server))
+              .map(server -> waitForSourceServer(input, migration, server))
               .orElseGet(() -> waitForManagedMember(input, id));
     };
   }
@@ -187,17 +187,22 @@ public final class MigrationRule implements PlanningRule {
     return waitResult(input, Blocker.of(Reason.MOVE_HELD, request, message));
   }
 
-  private static RuleResult waitForSourceServer(PlanInput input, ServerLine server) {
+  private static RuleResult waitForSourceServer(
+      PlanInput input, Migration migration, ServerLine server) {
     var state = input.state().source().probeResult(server.id());
+    boolean mayBeStopped = !migration.forward() && state.ifKnown().isEmpty();
     return waitResult(
         input,
         Blocker.of(
             Reason.MOVING,
             new SourceRequest(SourceRequest.Action.SYNC, server.host(), false),
-            "waiting for %s: %s"
+            "waiting for %s: %s%s"
                 .formatted(
                     MigrationChecks.displayName(server),
-                    MigrationChecks.describeServerState(state))));
+                    MigrationChecks.describeServerState(state),
+                    mayBeStopped
+                        ? "; if it is stopped, start it now, and no other source server"
+                        : "")));
   }
 
   private static RuleResult addVoter(PlanInput input, ServerLine line, String name) {

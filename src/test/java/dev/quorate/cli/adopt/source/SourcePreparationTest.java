@@ -28,6 +28,12 @@ class SourcePreparationTest {
     assertThat(prepare(source)).isEqualTo(prepare(source));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI", "PULSAR", "WEIGHTED"})
+  void serversNeverSendTheirLogFiles(SourceKind kind) {
+    assertThat(Sources.JSON.asJson(prepare(Sources.of(kind)))).contains("snapshotSizeFactor=-1");
+  }
+
   /** The probes of Pinot's chart need ruok. */
   @Test
   void existingValuesAreKept() {
@@ -37,7 +43,7 @@ class SourcePreparationTest {
     assertThat(source.template().environment())
         .containsEntry(
             "ZOO_CFG_EXTRA",
-            "enforceQuota=true reconfigEnabled=true leaderConnectDelayDuringRetryMs=200 leader.maxTimeToWaitForEpoch=2000")
+            "enforceQuota=true reconfigEnabled=true leaderConnectDelayDuringRetryMs=200 leader.maxTimeToWaitForEpoch=2000 snapshotSizeFactor=-1")
         .containsEntry("ZOO_4LW_COMMANDS_WHITELIST", "srvr,mntr,ruok,conf");
   }
 

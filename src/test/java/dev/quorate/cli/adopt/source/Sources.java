@@ -46,6 +46,7 @@ public final class Sources {
   private DataSize data = new DataSize(10, 0, 0);
   private String version = "3.9.5";
   private String hosts = "zk-%d.zk-headless.ns%s";
+  private String notServing = "";
   private boolean prepared;
   private boolean hasUnsupportedServerLine;
   private final Map<String, byte[]> files = new TreeMap<>();
@@ -59,6 +60,14 @@ public final class Sources {
 
   public static Sources of(SourceKind kind) {
     return new Sources(kind);
+  }
+
+  /** Returns a source that consists only of the objects in one manifest file. */
+  public static Sources handWritten(SourceKind kind, String file) {
+    var source = new Sources(kind);
+    source.objects.clear();
+    Stream.of(kind.manifest(file, "ns", "zk").split("(?m)^---\n")).forEach(source::with);
+    return source;
   }
 
   /** Returns a source whose start script is in a ConfigMap, with one text replaced. */
@@ -203,6 +212,11 @@ public final class Sources {
     return this;
   }
 
+  public Sources notServing(String pod) {
+    notServing = pod;
+    return this;
+  }
+
   public Sources withUnsupportedServerLine() {
     hasUnsupportedServerLine = true;
     return this;
@@ -252,6 +266,7 @@ public final class Sources {
                   Map.of(),
                   data)));
     }
+    members.computeIfPresent(notServing, (_, _) -> Probed.unknown("its pod is terminating"));
     var sourceObjects =
         new SourceObjects(
             template(),

@@ -7,13 +7,18 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.SourceDirectories;
+import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.VolumePath;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
@@ -28,6 +33,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an adoption does not harm a serving ensemble. */
@@ -164,6 +170,60 @@ class AdoptionPlannerTest {
         plan(PVCS_RELABELLED, ObservedStates.formedByOtherOperator(3).separateLogDirs()),
         Reason.ADOPTION_HELD,
         "dataLogDir");
+  }
+
+  /** A place is VOLUME:PATH, "none" for a directory on no volume, or "unknown". */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          '', '',   data:zk,   data:zk,  set spec.adopt.subPath to zk
+          zk, '',   data:,     data:,    remove spec.adopt.subPath
+          '', '',   data:,     data:log, 'dataLogDir /dir, which members would not read'
+          '', '',   data:,     none,     'dataLogDir /dir, which is on no volume'
+          '', '',   none,      none,     'dataDir /dir, which is on no volume'
+          '', zk,   unknown,   unknown,  mounts only the directory zk
+          """)
+  void directoriesThatDifferBlockTheAdoption(
+      String subPath, String mounted, String data, String log, String message) {
+    assertBlocked(planWithDirectories(subPath, mounted, data, log), Reason.ADOPTION_HELD, message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', data:, data:",
+    "zk, zk, data:zk, data:zk",
+    "zk/data, zk, unknown, unknown",
+    "zk, '', unknown, unknown"
+  })
+  void directoriesThatMayMatchDoNotBlockTheAdoption(
+      String subPath, String mounted, String data, String log) {
+    assertThat(planWithDirectories(subPath, mounted, data, log).actions())
+        .anyMatch(Action.OrphanPods.class::isInstance);
+  }
+
+  private Plan planWithDirectories(String subPath, String mounted, String data, String log) {
+    var adoption =
+        new Adoption(false, Optional.of(subPath).filter(path -> !path.isEmpty()), List.of(), false);
+    var origin =
+        new EnsembleOrigin(ServerIdMapping.DEFAULT, Optional.of(adoption), Optional.empty());
+    var pod =
+        new LiveObjectBuilder("Pod", "zk-0")
+            .sourceDirectories(
+                Optional.of(new SourceDirectories(mounted, directory(data), directory(log))))
+            .build();
+    return steps.planWithActualRevisions(
+        Ensembles.of(3).withOrigin(origin).build(),
+        PODS_RELABELLED.of(ObservedStates.formedByOtherOperator(3)).object(pod));
+  }
+
+  private static Optional<SourceDirectories.Directory> directory(String place) {
+    var location =
+        Optional.of(place.split(":", -1))
+            .filter(parts -> parts.length == 2)
+            .map(parts -> new VolumePath(parts[0], parts[1]));
+    return Optional.of(new SourceDirectories.Directory("/dir", location))
+        .filter(_ -> !place.equals("unknown"));
   }
 
   @Test

@@ -214,6 +214,15 @@ class MigrationTest {
         .contains("stop server.3", "second ensemble");
   }
 
+  /** The cutover was interrupted after the user had stopped server.3. */
+  @Test
+  void rollbackAsksForAStoppedServerThatStillHasItsVote() {
+    var state = stateWith(config(VERSION, 1, 2, 3, 11), 1, 2);
+
+    assertThat(steps.plan(FOLLOWING, state).stage().message())
+        .contains("waiting for server.3", "if it is stopped, start it now");
+  }
+
   /** The server is not in the dynamic configuration, so only the action has its address. */
   @Test
   void rollbackChecksTheReturningSourceServerAtItsAddress() {
