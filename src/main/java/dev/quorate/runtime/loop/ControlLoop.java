@@ -101,8 +101,7 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     this.settings = settings;
     this.callbacks = callbacks;
     watchdog = new Watchdog(watchdogAdapter, meters, settings.stallTimeout(), System::nanoTime);
-    var listener =
-        new ReconcileOutcomeListener(meters, this::afterReconcile, callbacks.onDeleted());
+    var listener = new ReconcileOutcomeListener(meters, this::afterReconcile, this::afterDeletion);
     configuration =
         new SdkConfiguration(
             client,
@@ -150,6 +149,17 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     // A stopped cache throws instead of answering.
     if (!closed.get() && primaries.get(id).isEmpty()) {
       callbacks.onDeleted().accept(id.getNamespace().orElse(""), id.getName());
+    }
+  }
+
+  /**
+   * If a reconciler receives deletions, the SDK drops all events that arrive until it has handled
+   * one, even the creation of a resource with the same name.
+   */
+  private void afterDeletion(String namespace, String name) {
+    callbacks.onDeleted().accept(namespace, name);
+    if (isOpen() && controller.getConfiguration().triggerReconcilerOnAllEvents()) {
+      requestReconcile(new ResourceID(name, namespace));
     }
   }
 

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -93,10 +94,29 @@ class ControlLoopTest {
     }
   }
 
+  /** Is also called for a deletion, like the reconcilers that manage their own finalizers. */
+  @ControllerConfiguration(triggerReconcilerOnAllEvents = true)
+  private record AllEventsReconciler(FakeReconciler delegate, Set<String> reconciledUids)
+      implements Reconciler<ConfigMap> {
+    @Override
+    public UpdateControl<ConfigMap> reconcile(ConfigMap map, Context<ConfigMap> context)
+        throws InterruptedException {
+      if (!context.isPrimaryResourceDeleted()) {
+        reconciledUids.add(map.getMetadata().getUid());
+        return UpdateControl.noUpdate();
+      }
+      return delegate.reconcile(map, context);
+    }
+  }
+
   private ControlLoop<ConfigMap> newLoop(int workers) {
+    return newLoop(workers, reconciler);
+  }
+
+  private ControlLoop<ConfigMap> newLoop(int workers, Reconciler<ConfigMap> target) {
     return new ControlLoop<>(
         client,
-        reconciler,
+        target,
         new LoopSettings(
             Set.of("default"), workers, Duration.ofSeconds(10), Duration.ofSeconds(10), _ -> {}),
         new OperatorMeters(registry),
@@ -137,6 +157,28 @@ class ControlLoopTest {
     loop.open();
     await().until(() -> reconciler.finished.size() == 2);
     assertThat(reconciler.names).containsOnly("a", "b");
+  }
+
+  @Test
+  void resourceThatIsRecreatedWhileItsDeletionIsReconciledIsNotForgotten() {
+    Set<String> uids = ConcurrentHashMap.newKeySet();
+    loop.close();
+    loop = newLoop(2, new AllEventsReconciler(reconciler, uids));
+    loop.start();
+    loop.open();
+    create("a");
+    await().until(() -> uids.size() == 1);
+    reconciler.hold = new CountDownLatch(1);
+    client.configMaps().withName("a").delete();
+    await().until(() -> reconciler.names.contains("a"));
+
+    create("a");
+    // The informer delivers its events in order.
+    create("b");
+    await().until(() -> uids.size() == 2);
+    reconciler.hold.countDown();
+
+    await().until(() -> uids.size() == 3);
   }
 
   @Test
