@@ -105,3 +105,15 @@ spec:
 #   - {name: USERNAME, valueFrom: {secretKeyRef: {name: clickhouse-zookeeper, key: username}}}
 #   - {name: PASSWORD, valueFrom: {secretKeyRef: {name: clickhouse-zookeeper, key: password}}}
 #   - {name: ZOOKEEPER_IDENTITY, value: $(USERNAME):$(PASSWORD)}
+#
+# With Altinity's ClickHouse operator (untested; based on the source of 0.25.6), keep the ZookeeperUser and the ZookeeperZnode,
+# and mount the Secret through a pod template. In the ClickHouseInstallation, list the ensemble under spec.configuration:
+#
+#   zookeeper:
+#     nodes:
+#       - {host: zk-client, port: 2281, secure: "true"}
+#
+# Leave `zookeeper.root` unset. Altinity's operator checks that path without credentials or TLS, and retries for minutes before
+# it continues. Instead, put the XML above, without <node>, in spec.configuration.files as config.d/zookeeper-client.xml, and set
+# ZOOKEEPER_CHROOT in the pod template. Altinity's ZooKeeper manifests set jute.maxbuffer to "8388608"; if you replace them, set
+# the same value in the ensemble's spec.config.
