@@ -56,7 +56,7 @@ record NextSteps(AdoptionCheck check) {
     steps.add(
         new Step(
             "Create the ensemble from the manifest below:",
-            sourceCommand("adopt check", true) + " --manifest | kubectl apply -f -",
+            sourceCommand("adopt check", true, "--manifest") + " | kubectl apply -f -",
             target().command("wait")));
     steps.add(
         new Step(
@@ -137,7 +137,7 @@ record NextSteps(AdoptionCheck check) {
    * @param namesTarget whether a migration keeps its target, even if an adoption in place becomes
    *     possible
    */
-  private String sourceCommand(String verb, boolean namesTarget) {
+  private String sourceCommand(String verb, boolean namesTarget, String... moreOptions) {
     var mode = check.mode();
     List<String> options = new ArrayList<>();
     if (source().objects().isEmpty()) {
@@ -147,6 +147,7 @@ record NextSteps(AdoptionCheck check) {
     }
     Optional.ofNullable(check.manifest().resource().getSpec().image())
         .ifPresent(image -> options.addAll(List.of("--image", image)));
+    options.addAll(List.of(moreOptions));
     var hints =
         source().objects().isEmpty()
             ? target()
