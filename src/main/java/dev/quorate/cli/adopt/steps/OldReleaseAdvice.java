@@ -104,7 +104,7 @@ record OldReleaseAdvice(
     };
   }
 
-  /** Without its own ZooKeeper, Pulsar's chart gives only its init jobs an address. */
+  /** Without its own ZooKeeper, Pulsar's chart gives its components no address. */
   private String pulsarValues() {
     return """
     components:
