@@ -56,7 +56,7 @@ class KerberosRevocationTest {
   }
 
   private void replaceLogins(Map<String, String> data) {
-    logins().accept(secret -> secret.setData(data));
+    logins().unlock().accept(secret -> secret.setData(data));
   }
 
   private void assertRevokedUntilTheNextRotation(String name) {

@@ -247,6 +247,7 @@ class RemainingAccessTest extends UserZnodeTestBase {
           .secrets()
           .inNamespace("shop")
           .withName("restored-zookeeper")
+          .unlock()
           .accept(secret -> {
             secret.setData(backup.getData());
             secret.getMetadata().setAnnotations(backup.getMetadata().getAnnotations());

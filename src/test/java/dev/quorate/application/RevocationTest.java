@@ -102,6 +102,7 @@ class RevocationTest extends UserZnodeTestBase {
       fixture
           .client()
           .resource(fixture.secret("shop", name))
+          .unlock()
           .accept(secret -> {
             secret.setData(saved.getData());
             secret.getMetadata().getAnnotations().putAll(saved.getMetadata().getAnnotations());

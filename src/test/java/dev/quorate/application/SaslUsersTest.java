@@ -140,6 +140,7 @@ class SaslUsersTest {
         .secrets()
         .inNamespace("zoo")
         .withName("zk-sasl-users")
+        .unlock()
         .accept(secret -> secret.setData(null));
     fixture.cacheEnsemblesWithSasl();
 
@@ -205,6 +206,7 @@ class SaslUsersTest {
         .secrets()
         .inNamespace("zoo")
         .withName("zk-sasl-users")
+        .unlock()
         .accept(secret -> secret.setData(data));
   }
 
@@ -342,6 +344,7 @@ class SaslUsersTest {
         .secrets()
         .inNamespace("zoo")
         .withName("zk-sasl-users")
+        .unlock()
         .accept(secret -> secret.setData(null));
     fixture.memberRevision.set(0);
     fixture.isFormed = false;
@@ -427,6 +430,7 @@ class SaslUsersTest {
         .secrets()
         .inNamespace("zoo")
         .withName("zk-sasl-users")
+        .unlock()
         .accept(secret -> secret.getData().putAll(SecretData.encode(large)));
 
     fixture.user("shop", "late", "Sasl");
@@ -448,6 +452,7 @@ class SaslUsersTest {
         .secrets()
         .inNamespace("zoo")
         .withName("zk-sasl-users")
+        .unlock()
         .accept(secret -> secret.getData().putAll(SecretData.encode(earlier)));
 
     fixture.startOperator();

@@ -305,6 +305,7 @@ final class UserZnodeFixture implements AutoCloseable {
         .secrets()
         .inNamespace("zoo")
         .withName("zk-revoked-users")
+        .unlock()
         .accept(secret -> secret.setData(SecretData.encode(entries)));
     try (var session = server.superuserSession()) {
       session.deleteRecursively("/zookeeper/quorate/revocations");
