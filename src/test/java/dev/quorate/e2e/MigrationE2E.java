@@ -206,6 +206,8 @@ class MigrationE2E {
   void ensembleMigratesFromMachines(TestReporter reporter) throws Exception {
     try (var migration = toNewMembers(SourceKind.MACHINES, true, reporter)) {
       var source = migration.source();
+      // The commands would otherwise recognize the host names, and scale the StatefulSet.
+      source.kubectl("delete", "statefulset/old", "--cascade=orphan");
       String options = "zk --servers " + String.join(",", source.podAddresses());
       assertThat(migration.runAdoptCheck(options))
           .contains(
@@ -232,7 +234,7 @@ class MigrationE2E {
 
       assertThat(migration.finishMeasurement("cutover")).as("elections").isLessThanOrEqualTo(2);
       var members = migration.zk().podFingerprints();
-      source.kubectl("scale", "statefulset/old", "--replicas=0");
+      source.kubectl("delete", "pods", "-l", "machine=old");
       migration.adopt("finish zk");
       migration.zk().awaitReady();
       assertThat(migration.zk().podFingerprints()).isEqualTo(members);

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
@@ -24,6 +25,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -257,7 +259,8 @@ public final class SourceNameRedirector {
   }
 
   private void releasePodNames(EndpointSlice slice, int podCount) {
-    var pods = slice.getEndpoints();
+    // The API server returns null instead of an empty list.
+    List<Endpoint> pods = Objects.requireNonNullElseGet(slice.getEndpoints(), ArrayList::new);
     pods.removeIf(pod -> Integer.parseInt(pod.getHostname().replaceFirst(".*-", "")) < podCount);
     if (pods.isEmpty()) {
       client.resource(slice).delete();

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiPredicate;
@@ -55,7 +56,8 @@ public record StableAddressReader(boolean enabled, BiPredicate<String, String> r
    */
   private boolean isConfirmedByDns(
       ResourceNames resourceNames, EndpointSlice slice, SortedMap<MemberId, PodFacts> pods) {
-    return slice.getEndpoints().stream()
+    return Stream.ofNullable(slice.getEndpoints())
+        .flatMap(List::stream)
         .filter(e ->
             pods.values().stream().anyMatch(p -> p.ready() && p.name().equals(e.getHostname())))
         .findFirst()

@@ -75,6 +75,16 @@ class StableAddressReaderTest {
     assertThat(dnsQueries).isEmpty();
   }
 
+  /** The API server returns null instead of an empty list. */
+  @Test
+  void endpointSliceWithoutEndpointsConfirmsNothing() {
+    var slice = SLICE.edit().build();
+    slice.setEndpoints(null);
+
+    assertThat(read(true, ObservedStates.healthy(3), headlessService("{a: b}", "00"), slice))
+        .isEqualTo(StableAddressFacts.UNCONFIRMED);
+  }
+
   /** A DNS outage must not switch the names back to the pod IPs. */
   @Test
   void stableAddressesAreActiveSinceTheLaterWriteRegardlessOfDns() {
