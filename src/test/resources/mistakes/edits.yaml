@@ -393,6 +393,7 @@
       waits: BackupsSuspended
     - set: {suspend: true}
       outcome: {reports: BackupsSuspended}
+      waits: BackupsSuspended
     - set: {clusterRef: {name: other}}
       outcome: {reports: ClusterMissing}
     - set: {storage: {claimName: other}}
