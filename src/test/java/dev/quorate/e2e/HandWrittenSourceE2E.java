@@ -63,8 +63,11 @@ class HandWrittenSourceE2E {
       assertThat(advice.contains("two rolling restarts")).as(advice).isEqualTo(isPrepared);
 
       migration.startMeasurement();
-      migration.runScript(
-          REMEDY.matcher(advice).results().map(MatchResult::group).findFirst().orElseThrow());
+      try (var _ =
+          new SlowlyTerminatingPod(env.cluster(), migration.source().namespace(), "old-0")) {
+        migration.runScript(
+            REMEDY.matcher(advice).results().map(MatchResult::group).findFirst().orElseThrow());
+      }
       migration.finishMeasurement("preparation");
       assertThat(migration.source().exec(0, "cat /conf/zoo.cfg")).contains("snapshotSizeFactor=-1");
       followNextSteps(migration, "can be migrated to new members");
