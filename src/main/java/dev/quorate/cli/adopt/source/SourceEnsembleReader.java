@@ -48,8 +48,12 @@ public final class SourceEnsembleReader {
   /** Reads a StatefulSet. Throws if it does not exist or is already managed by Quorate. */
   public static StatefulSet requireUnmanagedStatefulSet(
       KubernetesClient client, String namespace, String name) {
-    StatefulSet statefulSet =
-        client.apps().statefulSets().inNamespace(namespace).withName(name).get();
+    var statefulSet = client.apps().statefulSets().inNamespace(namespace).withName(name).get();
+    return requireUnmanaged(statefulSet, namespace, name);
+  }
+
+  private static StatefulSet requireUnmanaged(
+      StatefulSet statefulSet, String namespace, String name) {
     if (statefulSet == null) {
       throw new CommandException(
           ("There is no StatefulSet %s in namespace %s. To list all"
@@ -78,8 +82,9 @@ public final class SourceEnsembleReader {
    * @param targetNamespace the namespace of the new ZookeeperCluster
    */
   public SourceEnsemble read(String name, String targetNamespace) {
-    var statefulSet =
-        findDeployment(name).orElseGet(() -> requireUnmanagedStatefulSet(client, namespace, name));
+    var found = client.apps().statefulSets().inNamespace(namespace).withName(name).get();
+    var deployment = found == null ? findDeployment(name) : Optional.<StatefulSet>empty();
+    var statefulSet = deployment.orElseGet(() -> requireUnmanaged(found, namespace, name));
     var objects = new SourceObjectsReader(client, statefulSet, unread).read(targetNamespace);
     var podNames = podNames(objects);
     var process =
@@ -105,11 +110,8 @@ public final class SourceEnsembleReader {
         credentials);
   }
 
-  /** Returns a Deployment in the form of a StatefulSet, unless a StatefulSet has its name. */
+  /** Returns a Deployment in the form of a StatefulSet. */
   private Optional<StatefulSet> findDeployment(String name) {
-    if (client.apps().statefulSets().inNamespace(namespace).withName(name).get() != null) {
-      return Optional.empty();
-    }
     return readDeployment(name)
         .map(deployment ->
             new StatefulSetBuilder()
