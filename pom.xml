@@ -36,6 +36,11 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <azure-blob.version>12.37.2</azure-blob.version>
+    <azure-core.version>1.62.0</azure-core.version>
+    <azure-http.version>1.4.0</azure-http.version>
+    <azure-identity.version>1.19.0</azure-identity.version>
+    <google-auth.version>1.58.0</google-auth.version>
     <dropwizard-metrics.version>4.1.36</dropwizard-metrics.version>
     <snappy.version>1.1.10.12</snappy.version>
 
@@ -163,6 +168,15 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- The libraries of Azure and Google ask for several versions of these. -->
+      <dependency><groupId>com.azure</groupId><artifactId>azure-core</artifactId><version>${azure-core.version}</version></dependency>
+      <dependency><groupId>com.azure</groupId><artifactId>azure-json</artifactId><version>1.5.1</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.14.0</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.50.0</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.7.2-jre</version></dependency>
+      <dependency><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId><version>3.1</version></dependency>
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-context</artifactId><version>1.70.0</version></dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -248,6 +262,40 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>apache5-client</artifactId>
+    </dependency>
+    <!-- For backups in Azure and Google Cloud. Only backup pods load these; see "cli-libs" below, and ImageLayout. -->
+    <dependency>
+      <groupId>com.azure</groupId>
+      <artifactId>azure-storage-blob</artifactId>
+      <version>${azure-blob.version}</version>
+      <exclusions>
+        <exclusion><groupId>com.azure</groupId><artifactId>azure-core-http-netty</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.azure</groupId>
+      <artifactId>azure-identity</artifactId>
+      <version>${azure-identity.version}</version>
+      <exclusions>
+        <exclusion><groupId>com.azure</groupId><artifactId>azure-core-http-netty</artifactId></exclusion>
+        <exclusion><groupId>com.microsoft.azure</groupId><artifactId>msal4j-persistence-extension</artifactId></exclusion>
+        <exclusion><groupId>net.java.dev.jna</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.azure</groupId>
+      <artifactId>azure-core-http-jdk-httpclient</artifactId>
+      <version>${azure-http.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.google.auth</groupId>
+      <artifactId>google-auth-library-oauth2-http</artifactId>
+      <version>${google-auth.version}</version>
+      <exclusions>
+        <exclusion><groupId>com.google.auto.value</groupId><artifactId>auto-value-annotations</artifactId></exclusion>
+        <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+        <exclusion><groupId>org.apache.httpcomponents</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <!-- The version is the one that ZooKeeper depends on. -->
     <dependency>
@@ -621,7 +669,11 @@
             <quorate.zookeeper.homes>${zookeeper.homes}</quorate.zookeeper.homes>
             <!-- Keeps the AWS SDK from querying the EC2 instance metadata service. -->
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
+            <!-- As in a backup pod. -->
+            <jdk.http.auth.tunneling.disabledSchemes>none</jdk.http.auth.tunneling.disabledSchemes>
           </systemPropertyVariables>
+          <!-- Keeps Google's library from querying the real metadata server. -->
+          <environmentVariables><GCE_METADATA_HOST>127.0.0.1:9</GCE_METADATA_HOST></environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <properties>
             <configurationParameters>
@@ -640,7 +692,11 @@
             <quorate.zookeeper.homes>${zookeeper.homes}</quorate.zookeeper.homes>
             <!-- Keeps the AWS SDK from querying the EC2 instance metadata service. -->
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
+            <!-- As in a backup pod. -->
+            <jdk.http.auth.tunneling.disabledSchemes>none</jdk.http.auth.tunneling.disabledSchemes>
           </systemPropertyVariables>
+          <!-- Keeps Google's library from querying the real metadata server. -->
+          <environmentVariables><GCE_METADATA_HOST>127.0.0.1:9</GCE_METADATA_HOST></environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <includes><include>${layer.includes}</include></includes>
           <excludes><exclude>${layer.excludes}</exclude></excludes>
@@ -677,6 +733,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeGroupIds>com.azure,com.microsoft,io.projectreactor,com.google.api,com.google.auth,com.google.code.gson,com.google.http-client,io.grpc,io.opencensus</excludeGroupIds>
               <outputDirectory>${cli.root}/lib</outputDirectory>
               <silent>true</silent>
             </configuration>

@@ -1388,6 +1388,65 @@ spec:
                   storage:
                     description: Location of the backup. Copy spec.storage from the ZookeeperBackup or ZookeeperBackupSchedule.
                     properties:
+                      azure:
+                        description: See ZookeeperBackup spec.storage.azure.
+                        properties:
+                          account:
+                            description: Name of the storage account.
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "azure.account: use only the name of the storage account, which has 3 to 24 lowercase letters and digits"
+                              rule: "self.matches(r'^\\s*[a-z0-9]{3,24}\\s*$')"
+                          container:
+                            description: See ZookeeperBackup spec.storage.azure.container.
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "azure.container: use only lowercase letters, digits and single hyphens; put any directory in storage.path"
+                              rule: "self.matches(r'^\\s*[a-z0-9]+(-[a-z0-9]+)*\\s*$')"
+                          endpoint:
+                            description: See ZookeeperBackup spec.storage.azure.endpoint.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "azure.endpoint: must be a URL without the container and without a SAS token, for example https://example.blob.core.usgovcloudapi.net"
+                              rule: "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
+                          proxy:
+                            description: See ZookeeperBackup spec.storage.azure.proxy.
+                            properties:
+                              secretName:
+                                description: See ZookeeperBackup spec.storage.azure.proxy.secretName.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                description: See ZookeeperBackup spec.storage.azure.proxy.url.
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                                  rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            description: See ZookeeperBackup spec.storage.azure.secretName.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                              optionalOldSelf: true
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                        required:
+                        - account
+                        - container
+                        type: object
                       claimName:
                         description: See ZookeeperBackup spec.storage.claimName.
                         maxLength: 253
@@ -1397,6 +1456,56 @@ spec:
                         - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                           optionalOldSelf: true
                           rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                      gcs:
+                        description: See ZookeeperBackup spec.storage.gcs.
+                        properties:
+                          bucket:
+                            description: See ZookeeperBackup spec.storage.gcs.bucket.
+                            maxLength: 222
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "gcs.bucket: use only lowercase letters, digits and . - _; omit gs:// and put any directory in storage.path"
+                              rule: "self.matches(r'^\\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\\s*$')"
+                          endpoint:
+                            description: See ZookeeperBackup spec.storage.gcs.endpoint.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "gcs.endpoint: must be a URL without the bucket, for example https://storage.europe-west3.rep.googleapis.com"
+                              rule: "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
+                          proxy:
+                            description: See ZookeeperBackup spec.storage.gcs.proxy.
+                            properties:
+                              secretName:
+                                description: See ZookeeperBackup spec.storage.gcs.proxy.secretName.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                description: See ZookeeperBackup spec.storage.gcs.proxy.url.
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                                  rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            description: See ZookeeperBackup spec.storage.gcs.secretName.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                              optionalOldSelf: true
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                        required:
+                        - bucket
+                        type: object
                       keySecretName:
                         description: See ZookeeperBackup spec.storage.keySecretName.
                         maxLength: 253
@@ -1604,8 +1713,8 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: "storage: requires exactly one of s3 and claimName; set one of them"
-                      rule: "has(self.s3)!=has(self.claimName)"
+                    - message: "storage: requires exactly one of s3, azure, gcs and claimName; set one of them"
+                      rule: "[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)"
                   until:
                     description: "Target time for point-in-time recovery (PITR), with a time zone, for example 2026-12-20T09:14:00Z, or Latest for the end of the archived log. Requires a ZookeeperBackupSchedule with continuous: true. If unset, the backup is restored without replaying later transactions."
                     maxLength: 40
@@ -3696,6 +3805,57 @@ spec:
                       rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
                   storage:
                     properties:
+                      azure:
+                        properties:
+                          account:
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "azure.account: use only the name of the storage account, which has 3 to 24 lowercase letters and digits"
+                              rule: "self.matches(r'^\\s*[a-z0-9]{3,24}\\s*$')"
+                          container:
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "azure.container: use only lowercase letters, digits and single hyphens; put any directory in storage.path"
+                              rule: "self.matches(r'^\\s*[a-z0-9]+(-[a-z0-9]+)*\\s*$')"
+                          endpoint:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "azure.endpoint: must be a URL without the container and without a SAS token, for example https://example.blob.core.usgovcloudapi.net"
+                              rule: "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
+                          proxy:
+                            properties:
+                              secretName:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                                  rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                              optionalOldSelf: true
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                        required:
+                        - account
+                        - container
+                        type: object
                       claimName:
                         maxLength: 253
                         minLength: 1
@@ -3704,6 +3864,49 @@ spec:
                         - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                           optionalOldSelf: true
                           rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                      gcs:
+                        properties:
+                          bucket:
+                            maxLength: 222
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "gcs.bucket: use only lowercase letters, digits and . - _; omit gs:// and put any directory in storage.path"
+                              rule: "self.matches(r'^\\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\\s*$')"
+                          endpoint:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "gcs.endpoint: must be a URL without the bucket, for example https://storage.europe-west3.rep.googleapis.com"
+                              rule: "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')"
+                          proxy:
+                            properties:
+                              secretName:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "proxy.url: must be a URL with a port, such as http://proxy.example.com:3128; put a login into the Secret in proxy.secretName"
+                                  rule: "self.matches(r'^\\s*https?://[A-Za-z0-9.\\[\\]:-]+:[0-9]+/?\\s*$')"
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                              optionalOldSelf: true
+                              rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                        required:
+                        - bucket
+                        type: object
                       keySecretName:
                         maxLength: 253
                         minLength: 1
@@ -3892,8 +4095,8 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: "storage: requires exactly one of s3 and claimName; set one of them"
-                      rule: "has(self.s3)!=has(self.claimName)"
+                    - message: "storage: requires exactly one of s3, azure, gcs and claimName; set one of them"
+                      rule: "[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)"
                   until:
                     maxLength: 40
                     minLength: 1

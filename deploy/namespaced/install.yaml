@@ -90,13 +90,91 @@ spec:
                 - name
                 type: object
               storage:
-                description: 'Where the backup is stored: in an S3 bucket or on a
-                  PVC.'
+                description: 'Where the backup is stored: in object storage or on
+                  a PVC.'
                 properties:
+                  azure:
+                    description: Stores backups in Azure Blob Storage. If unset, s3,
+                      gcs or claimName is required.
+                    properties:
+                      account:
+                        description: Name of the storage account.
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.account: use only the name of the storage
+                            account, which has 3 to 24 lowercase letters and digits'
+                          rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                      container:
+                        description: Name of an existing container in that account,
+                          without a path.
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.container: use only lowercase letters, digits
+                            and single hyphens; put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                      endpoint:
+                        description: 'URL of the account''s Blob service, without
+                          the container, for example in a sovereign cloud. Default:
+                          https://<account>.blob.core.windows.net.'
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.endpoint: must be a URL without the container
+                            and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        description: HTTP proxy for the requests to the storage and,
+                          for workload identity, to Microsoft Entra ID. If unset,
+                          the pods connect directly.
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the same namespace with
+                              PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's
+                              CA certificates in PROXY_CA. Its entry PROXY_URL must
+                              equal url. If unset, the pods do not log in to the proxy.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: URL of the proxy, with its port and without
+                              a login, for example http://proxy.example.com:3128.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        description: Name of a Secret in the same namespace with either
+                          AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, and with ca.crt
+                          for an endpoint with a private CA. If unset, backups use
+                          the workload identity of their ServiceAccount.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - account
+                    - container
+                    type: object
                   claimName:
                     description: Stores backups on this existing PersistentVolumeClaim
                       (PVC) in the same namespace. Use storage that cannot fail together
-                      with the members' volumes. If unset, s3 is required.
+                      with the members' volumes. If unset, s3, azure or gcs is required.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -105,6 +183,73 @@ spec:
                         dashes and dots
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                  gcs:
+                    description: Stores backups in Google Cloud Storage. If unset,
+                      s3, azure or claimName is required.
+                    properties:
+                      bucket:
+                        description: Name of an existing bucket, without gs:// and
+                          without a path.
+                        maxLength: 222
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.bucket: use only lowercase letters, digits
+                            and . - _; omit gs:// and put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                      endpoint:
+                        description: 'URL of the service, without the bucket, for
+                          example a regional endpoint. Default: https://storage.googleapis.com.'
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.endpoint: must be a URL without the bucket,
+                            for example https://storage.europe-west3.rep.googleapis.com'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        description: HTTP proxy for the requests to the storage and,
+                          for a service account key, to Google's token service. If
+                          unset, the pods connect directly.
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the same namespace with
+                              PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's
+                              CA certificates in PROXY_CA. Its entry PROXY_URL must
+                              equal url. If unset, the pods do not log in to the proxy.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: URL of the proxy, with its port and without
+                              a login, for example http://proxy.example.com:3128.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        description: Name of a Secret in the same namespace with a
+                          service account key in key.json, and with ca.crt for an
+                          endpoint with a private CA. If unset, backups use the workload
+                          identity of their ServiceAccount.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - bucket
+                    type: object
                   keySecretName:
                     description: 'Name of a Secret in the same namespace with the
                       encryption key of the backups: 32 bytes in the entry "key",
@@ -120,8 +265,8 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
                   path:
-                    description: 'Directory in the bucket (key prefix) or on the PVC,
-                      for example backups/zk. Default: <namespace>/<ZookeeperCluster
+                    description: 'Directory in the bucket or container (key prefix),
+                      or on the PVC, for example backups/zk. Default: <namespace>/<ZookeeperCluster
                       name>.'
                     maxLength: 200
                     minLength: 1
@@ -263,7 +408,7 @@ spec:
                     type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
-                      Set either s3 or claimName.
+                      Set exactly one of s3, azure, gcs and claimName.
                     properties:
                       bucket:
                         description: Name of an existing S3 bucket, without s3://
@@ -358,9 +503,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'storage: requires exactly one of s3 and claimName; set
-                    one of them'
-                  rule: has(self.s3)!=has(self.claimName)
+                - message: 'storage: requires exactly one of s3, azure, gcs and claimName;
+                    set one of them'
+                  rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
             required:
             - clusterRef
             - storage
@@ -492,6 +637,63 @@ spec:
                 type: object
               storage:
                 properties:
+                  azure:
+                    properties:
+                      account:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.account: use only the name of the storage
+                            account, which has 3 to 24 lowercase letters and digits'
+                          rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                      container:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.container: use only lowercase letters, digits
+                            and single hyphens; put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.endpoint: must be a URL without the container
+                            and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - account
+                    - container
+                    type: object
                   claimName:
                     maxLength: 253
                     minLength: 1
@@ -501,6 +703,54 @@ spec:
                         dashes and dots
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                  gcs:
+                    properties:
+                      bucket:
+                        maxLength: 222
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.bucket: use only lowercase letters, digits
+                            and . - _; omit gs:// and put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.endpoint: must be a URL without the bucket,
+                            for example https://storage.europe-west3.rep.googleapis.com'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - bucket
+                    type: object
                   keySecretName:
                     maxLength: 253
                     minLength: 1
@@ -697,9 +947,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'storage: requires exactly one of s3 and claimName; set
-                    one of them'
-                  rule: has(self.s3)!=has(self.claimName)
+                - message: 'storage: requires exactly one of s3, azure, gcs and claimName;
+                    set one of them'
+                  rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
             required:
             - clusterRef
             - storage
@@ -905,13 +1155,91 @@ spec:
                   optionalOldSelf: true
                   rule: self in[?oldSelf]||!self.matches(r'^\s*\S+(\s+\S+){4}\s*$')||self.matches(r'(?i)^\s*(\S+\s+){4}(\b0*([0-7]|sun|mon|tue|wed|thu|fri|sat)\b|/[+]?\d+|[*?,+-])+(\s|$)')
               storage:
-                description: 'Where the backups are stored: in an S3 bucket or on
+                description: 'Where the backups are stored: in object storage or on
                   a PVC.'
                 properties:
+                  azure:
+                    description: Stores backups in Azure Blob Storage. If unset, s3,
+                      gcs or claimName is required.
+                    properties:
+                      account:
+                        description: Name of the storage account.
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.account: use only the name of the storage
+                            account, which has 3 to 24 lowercase letters and digits'
+                          rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                      container:
+                        description: Name of an existing container in that account,
+                          without a path.
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.container: use only lowercase letters, digits
+                            and single hyphens; put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                      endpoint:
+                        description: 'URL of the account''s Blob service, without
+                          the container, for example in a sovereign cloud. Default:
+                          https://<account>.blob.core.windows.net.'
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.endpoint: must be a URL without the container
+                            and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        description: HTTP proxy for the requests to the storage and,
+                          for workload identity, to Microsoft Entra ID. If unset,
+                          the pods connect directly.
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the same namespace with
+                              PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's
+                              CA certificates in PROXY_CA. Its entry PROXY_URL must
+                              equal url. If unset, the pods do not log in to the proxy.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: URL of the proxy, with its port and without
+                              a login, for example http://proxy.example.com:3128.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        description: Name of a Secret in the same namespace with either
+                          AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, and with ca.crt
+                          for an endpoint with a private CA. If unset, backups use
+                          the workload identity of their ServiceAccount.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - account
+                    - container
+                    type: object
                   claimName:
                     description: Stores backups on this existing PersistentVolumeClaim
                       (PVC) in the same namespace. Use storage that cannot fail together
-                      with the members' volumes. If unset, s3 is required.
+                      with the members' volumes. If unset, s3, azure or gcs is required.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -920,6 +1248,73 @@ spec:
                         dashes and dots
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                  gcs:
+                    description: Stores backups in Google Cloud Storage. If unset,
+                      s3, azure or claimName is required.
+                    properties:
+                      bucket:
+                        description: Name of an existing bucket, without gs:// and
+                          without a path.
+                        maxLength: 222
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.bucket: use only lowercase letters, digits
+                            and . - _; omit gs:// and put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                      endpoint:
+                        description: 'URL of the service, without the bucket, for
+                          example a regional endpoint. Default: https://storage.googleapis.com.'
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.endpoint: must be a URL without the bucket,
+                            for example https://storage.europe-west3.rep.googleapis.com'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        description: HTTP proxy for the requests to the storage and,
+                          for a service account key, to Google's token service. If
+                          unset, the pods connect directly.
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the same namespace with
+                              PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's
+                              CA certificates in PROXY_CA. Its entry PROXY_URL must
+                              equal url. If unset, the pods do not log in to the proxy.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: URL of the proxy, with its port and without
+                              a login, for example http://proxy.example.com:3128.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        description: Name of a Secret in the same namespace with a
+                          service account key in key.json, and with ca.crt for an
+                          endpoint with a private CA. If unset, backups use the workload
+                          identity of their ServiceAccount.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - bucket
+                    type: object
                   keySecretName:
                     description: 'Name of a Secret in the same namespace with the
                       encryption key of the backups: 32 bytes in the entry "key",
@@ -935,8 +1330,8 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
                   path:
-                    description: 'Directory in the bucket (key prefix) or on the PVC,
-                      for example backups/zk. Default: <namespace>/<ZookeeperCluster
+                    description: 'Directory in the bucket or container (key prefix),
+                      or on the PVC, for example backups/zk. Default: <namespace>/<ZookeeperCluster
                       name>.'
                     maxLength: 200
                     minLength: 1
@@ -1078,7 +1473,7 @@ spec:
                     type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
-                      Set either s3 or claimName.
+                      Set exactly one of s3, azure, gcs and claimName.
                     properties:
                       bucket:
                         description: Name of an existing S3 bucket, without s3://
@@ -1173,9 +1568,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'storage: requires exactly one of s3 and claimName; set
-                    one of them'
-                  rule: has(self.s3)!=has(self.claimName)
+                - message: 'storage: requires exactly one of s3, azure, gcs and claimName;
+                    set one of them'
+                  rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
               suspend:
                 description: 'If true, the schedule takes no backups and archives
                   no transactions. Default: false.'
@@ -1369,6 +1764,63 @@ spec:
                   rule: self in[?oldSelf]||!self.matches(r'^\s*\S+(\s+\S+){4}\s*$')||self.matches(r'(?i)^\s*(\S+\s+){4}(\b0*([0-7]|sun|mon|tue|wed|thu|fri|sat)\b|/[+]?\d+|[*?,+-])+(\s|$)')
               storage:
                 properties:
+                  azure:
+                    properties:
+                      account:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.account: use only the name of the storage
+                            account, which has 3 to 24 lowercase letters and digits'
+                          rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                      container:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.container: use only lowercase letters, digits
+                            and single hyphens; put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.endpoint: must be a URL without the container
+                            and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - account
+                    - container
+                    type: object
                   claimName:
                     maxLength: 253
                     minLength: 1
@@ -1378,6 +1830,54 @@ spec:
                         dashes and dots
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                  gcs:
+                    properties:
+                      bucket:
+                        maxLength: 222
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.bucket: use only lowercase letters, digits
+                            and . - _; omit gs:// and put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.endpoint: must be a URL without the bucket,
+                            for example https://storage.europe-west3.rep.googleapis.com'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - bucket
+                    type: object
                   keySecretName:
                     maxLength: 253
                     minLength: 1
@@ -1574,9 +2074,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'storage: requires exactly one of s3 and claimName; set
-                    one of them'
-                  rule: has(self.s3)!=has(self.claimName)
+                - message: 'storage: requires exactly one of s3, azure, gcs and claimName;
+                    set one of them'
+                  rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
               suspend:
                 type: boolean
               timeZone:
@@ -3308,6 +3808,71 @@ spec:
                     description: Location of the backup. Copy spec.storage from the
                       ZookeeperBackup or ZookeeperBackupSchedule.
                     properties:
+                      azure:
+                        description: See ZookeeperBackup spec.storage.azure.
+                        properties:
+                          account:
+                            description: Name of the storage account.
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'azure.account: use only the name of the storage
+                                account, which has 3 to 24 lowercase letters and digits'
+                              rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                          container:
+                            description: See ZookeeperBackup spec.storage.azure.container.
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'azure.container: use only lowercase letters,
+                                digits and single hyphens; put any directory in storage.path'
+                              rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                          endpoint:
+                            description: See ZookeeperBackup spec.storage.azure.endpoint.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'azure.endpoint: must be a URL without the
+                                container and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                              rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                          proxy:
+                            description: See ZookeeperBackup spec.storage.azure.proxy.
+                            properties:
+                              secretName:
+                                description: See ZookeeperBackup spec.storage.azure.proxy.secretName.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                description: See ZookeeperBackup spec.storage.azure.proxy.url.
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'proxy.url: must be a URL with a port,
+                                    such as http://proxy.example.com:3128; put a login
+                                    into the Secret in proxy.secretName'
+                                  rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            description: See ZookeeperBackup spec.storage.azure.secretName.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: invalid object name; use lowercase letters,
+                                digits, dashes and dots
+                              optionalOldSelf: true
+                              rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                        required:
+                        - account
+                        - container
+                        type: object
                       claimName:
                         description: See ZookeeperBackup spec.storage.claimName.
                         maxLength: 253
@@ -3318,6 +3883,61 @@ spec:
                             dashes and dots
                           optionalOldSelf: true
                           rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                      gcs:
+                        description: See ZookeeperBackup spec.storage.gcs.
+                        properties:
+                          bucket:
+                            description: See ZookeeperBackup spec.storage.gcs.bucket.
+                            maxLength: 222
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'gcs.bucket: use only lowercase letters, digits
+                                and . - _; omit gs:// and put any directory in storage.path'
+                              rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                          endpoint:
+                            description: See ZookeeperBackup spec.storage.gcs.endpoint.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'gcs.endpoint: must be a URL without the bucket,
+                                for example https://storage.europe-west3.rep.googleapis.com'
+                              rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                          proxy:
+                            description: See ZookeeperBackup spec.storage.gcs.proxy.
+                            properties:
+                              secretName:
+                                description: See ZookeeperBackup spec.storage.gcs.proxy.secretName.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                description: See ZookeeperBackup spec.storage.gcs.proxy.url.
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'proxy.url: must be a URL with a port,
+                                    such as http://proxy.example.com:3128; put a login
+                                    into the Secret in proxy.secretName'
+                                  rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            description: See ZookeeperBackup spec.storage.gcs.secretName.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: invalid object name; use lowercase letters,
+                                digits, dashes and dots
+                              optionalOldSelf: true
+                              rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                        required:
+                        - bucket
+                        type: object
                       keySecretName:
                         description: See ZookeeperBackup spec.storage.keySecretName.
                         maxLength: 253
@@ -3533,9 +4153,9 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'storage: requires exactly one of s3 and claimName;
-                        set one of them'
-                      rule: has(self.s3)!=has(self.claimName)
+                    - message: 'storage: requires exactly one of s3, azure, gcs and
+                        claimName; set one of them'
+                      rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
                   until:
                     description: 'Target time for point-in-time recovery (PITR), with
                       a time zone, for example 2026-12-20T09:14:00Z, or Latest for
@@ -5884,6 +6504,63 @@ spec:
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
                   storage:
                     properties:
+                      azure:
+                        properties:
+                          account:
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'azure.account: use only the name of the storage
+                                account, which has 3 to 24 lowercase letters and digits'
+                              rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                          container:
+                            maxLength: 63
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'azure.container: use only lowercase letters,
+                                digits and single hyphens; put any directory in storage.path'
+                              rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                          endpoint:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'azure.endpoint: must be a URL without the
+                                container and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                              rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                          proxy:
+                            properties:
+                              secretName:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'proxy.url: must be a URL with a port,
+                                    such as http://proxy.example.com:3128; put a login
+                                    into the Secret in proxy.secretName'
+                                  rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: invalid object name; use lowercase letters,
+                                digits, dashes and dots
+                              optionalOldSelf: true
+                              rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                        required:
+                        - account
+                        - container
+                        type: object
                       claimName:
                         maxLength: 253
                         minLength: 1
@@ -5893,6 +6570,54 @@ spec:
                             dashes and dots
                           optionalOldSelf: true
                           rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                      gcs:
+                        properties:
+                          bucket:
+                            maxLength: 222
+                            minLength: 3
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'gcs.bucket: use only lowercase letters, digits
+                                and . - _; omit gs:// and put any directory in storage.path'
+                              rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                          endpoint:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'gcs.endpoint: must be a URL without the bucket,
+                                for example https://storage.europe-west3.rep.googleapis.com'
+                              rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                          proxy:
+                            properties:
+                              secretName:
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              url:
+                                maxLength: 300
+                                minLength: 1
+                                type: string
+                                x-kubernetes-validations:
+                                - message: 'proxy.url: must be a URL with a port,
+                                    such as http://proxy.example.com:3128; put a login
+                                    into the Secret in proxy.secretName'
+                                  rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                            required:
+                            - url
+                            type: object
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: invalid object name; use lowercase letters,
+                                digits, dashes and dots
+                              optionalOldSelf: true
+                              rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                        required:
+                        - bucket
+                        type: object
                       keySecretName:
                         maxLength: 253
                         minLength: 1
@@ -6089,9 +6814,9 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-validations:
-                    - message: 'storage: requires exactly one of s3 and claimName;
-                        set one of them'
-                      rule: has(self.s3)!=has(self.claimName)
+                    - message: 'storage: requires exactly one of s3, azure, gcs and
+                        claimName; set one of them'
+                      rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
                   until:
                     maxLength: 40
                     minLength: 1
@@ -6889,10 +7614,88 @@ spec:
                 description: 'Location of the transaction log archive. Copy spec.storage
                   from the ZookeeperBackupSchedule that has continuous: true.'
                 properties:
+                  azure:
+                    description: Stores backups in Azure Blob Storage. If unset, s3,
+                      gcs or claimName is required.
+                    properties:
+                      account:
+                        description: Name of the storage account.
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.account: use only the name of the storage
+                            account, which has 3 to 24 lowercase letters and digits'
+                          rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                      container:
+                        description: Name of an existing container in that account,
+                          without a path.
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.container: use only lowercase letters, digits
+                            and single hyphens; put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                      endpoint:
+                        description: 'URL of the account''s Blob service, without
+                          the container, for example in a sovereign cloud. Default:
+                          https://<account>.blob.core.windows.net.'
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.endpoint: must be a URL without the container
+                            and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        description: HTTP proxy for the requests to the storage and,
+                          for workload identity, to Microsoft Entra ID. If unset,
+                          the pods connect directly.
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the same namespace with
+                              PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's
+                              CA certificates in PROXY_CA. Its entry PROXY_URL must
+                              equal url. If unset, the pods do not log in to the proxy.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: URL of the proxy, with its port and without
+                              a login, for example http://proxy.example.com:3128.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        description: Name of a Secret in the same namespace with either
+                          AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, and with ca.crt
+                          for an endpoint with a private CA. If unset, backups use
+                          the workload identity of their ServiceAccount.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - account
+                    - container
+                    type: object
                   claimName:
                     description: Stores backups on this existing PersistentVolumeClaim
                       (PVC) in the same namespace. Use storage that cannot fail together
-                      with the members' volumes. If unset, s3 is required.
+                      with the members' volumes. If unset, s3, azure or gcs is required.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -6901,6 +7704,73 @@ spec:
                         dashes and dots
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                  gcs:
+                    description: Stores backups in Google Cloud Storage. If unset,
+                      s3, azure or claimName is required.
+                    properties:
+                      bucket:
+                        description: Name of an existing bucket, without gs:// and
+                          without a path.
+                        maxLength: 222
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.bucket: use only lowercase letters, digits
+                            and . - _; omit gs:// and put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                      endpoint:
+                        description: 'URL of the service, without the bucket, for
+                          example a regional endpoint. Default: https://storage.googleapis.com.'
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.endpoint: must be a URL without the bucket,
+                            for example https://storage.europe-west3.rep.googleapis.com'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        description: HTTP proxy for the requests to the storage and,
+                          for a service account key, to Google's token service. If
+                          unset, the pods connect directly.
+                        properties:
+                          secretName:
+                            description: Name of a Secret in the same namespace with
+                              PROXY_USERNAME and PROXY_PASSWORD, or with the proxy's
+                              CA certificates in PROXY_CA. Its entry PROXY_URL must
+                              equal url. If unset, the pods do not log in to the proxy.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            description: URL of the proxy, with its port and without
+                              a login, for example http://proxy.example.com:3128.
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        description: Name of a Secret in the same namespace with a
+                          service account key in key.json, and with ca.crt for an
+                          endpoint with a private CA. If unset, backups use the workload
+                          identity of their ServiceAccount.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - bucket
+                    type: object
                   keySecretName:
                     description: 'Name of a Secret in the same namespace with the
                       encryption key of the backups: 32 bytes in the entry "key",
@@ -6916,8 +7786,8 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
                   path:
-                    description: 'Directory in the bucket (key prefix) or on the PVC,
-                      for example backups/zk. Default: <namespace>/<ZookeeperCluster
+                    description: 'Directory in the bucket or container (key prefix),
+                      or on the PVC, for example backups/zk. Default: <namespace>/<ZookeeperCluster
                       name>.'
                     maxLength: 200
                     minLength: 1
@@ -7059,7 +7929,7 @@ spec:
                     type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
-                      Set either s3 or claimName.
+                      Set exactly one of s3, azure, gcs and claimName.
                     properties:
                       bucket:
                         description: Name of an existing S3 bucket, without s3://
@@ -7154,9 +8024,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'storage: requires exactly one of s3 and claimName; set
-                    one of them'
-                  rule: has(self.s3)!=has(self.claimName)
+                - message: 'storage: requires exactly one of s3, azure, gcs and claimName;
+                    set one of them'
+                  rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
               until:
                 description: Target time, with a time zone, for example 2026-12-20T09:14:00Z.
                   The transaction log archive must cover the period from this time
@@ -7348,6 +8218,63 @@ spec:
                 type: string
               storage:
                 properties:
+                  azure:
+                    properties:
+                      account:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.account: use only the name of the storage
+                            account, which has 3 to 24 lowercase letters and digits'
+                          rule: self.matches(r'^\s*[a-z0-9]{3,24}\s*$')
+                      container:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.container: use only lowercase letters, digits
+                            and single hyphens; put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9]+(-[a-z0-9]+)*\s*$')
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'azure.endpoint: must be a URL without the container
+                            and without a SAS token, for example https://example.blob.core.usgovcloudapi.net'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - account
+                    - container
+                    type: object
                   claimName:
                     maxLength: 253
                     minLength: 1
@@ -7357,6 +8284,54 @@ spec:
                         dashes and dots
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                  gcs:
+                    properties:
+                      bucket:
+                        maxLength: 222
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.bucket: use only lowercase letters, digits
+                            and . - _; omit gs:// and put any directory in storage.path'
+                          rule: self.matches(r'^\s*[a-z0-9][a-z0-9._-]+[a-z0-9]\s*$')
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'gcs.endpoint: must be a URL without the bucket,
+                            for example https://storage.europe-west3.rep.googleapis.com'
+                          rule: self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}(/[\w.~-]+)*/?\s*$')
+                      proxy:
+                        properties:
+                          secretName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          url:
+                            maxLength: 300
+                            minLength: 1
+                            type: string
+                            x-kubernetes-validations:
+                            - message: 'proxy.url: must be a URL with a port, such
+                                as http://proxy.example.com:3128; put a login into
+                                the Secret in proxy.secretName'
+                              rule: self.matches(r'^\s*https?://[A-Za-z0-9.\[\]:-]+:[0-9]+/?\s*$')
+                        required:
+                        - url
+                        type: object
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: invalid object name; use lowercase letters, digits,
+                            dashes and dots
+                          optionalOldSelf: true
+                          rule: self in[?oldSelf]||self.matches(r'^\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\s*$')
+                    required:
+                    - bucket
+                    type: object
                   keySecretName:
                     maxLength: 253
                     minLength: 1
@@ -7553,9 +8528,9 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'storage: requires exactly one of s3 and claimName; set
-                    one of them'
-                  rule: has(self.s3)!=has(self.claimName)
+                - message: 'storage: requires exactly one of s3, azure, gcs and claimName;
+                    set one of them'
+                  rule: '[has(self.s3),has(self.azure),has(self.gcs),has(self.claimName)].exists_one(isSet,isSet)'
               until:
                 maxLength: 40
                 minLength: 1

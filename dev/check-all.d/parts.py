@@ -11,6 +11,7 @@ ZOOKEEPER_RELEASES = re.findall(r"^ *newest: (\S+)", VERSIONS_FILE.read_text(), 
 
 HELM_4 = "QUORATE_HELM=$(dev/install/helm-4)"
 OBJECT_STORE = "dev/install/object-store"
+CLOUD_EMULATORS = ("dev/install/azure-emulator", "dev/install/gcs-emulator")
 # An overloaded machine shows the same problems that some tests cause on purpose.
 ONE_AT_A_TIME = "-Dit.parallel=false"
 # These tests need the images of earlier releases.
@@ -56,7 +57,7 @@ KUBERNETES_TESTS = (
     "WarningsApiServerIT",
 )
 
-ONE_NODE = node("dev/install/test-program kdc", OBJECT_STORE, versions="3.9.5 3.9.6 3.9.7 3.10.0")
+ONE_NODE = node("dev/install/test-program kdc", OBJECT_STORE, *CLOUD_EMULATORS, versions="3.9.5 3.9.6 3.9.7 3.10.0")
 APPLICATIONS = node(
     "for program in java hdfs patroni spark storm; do dev/install/test-program $program; done",
     "[[ -d target/kazoo ]] || python3 -m pip install --quiet --disable-pip-version-check --target target/kazoo kazoo==2.11.0",
@@ -117,7 +118,7 @@ LOCAL_PARTS = [
     ),
     Part(
         "storage",
-        "empty and corrupt disks, retained volumes, the start script, volume expansion, backups in S3 and through a proxy",
+        "empty and corrupt disks, retained volumes, the start script, volume expansion, object storage and its proxy",
         local("storage"),
         needs={
             "/usr/sbin/clickhouse-server": "apt-get install clickhouse-server",

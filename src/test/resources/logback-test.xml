@@ -10,6 +10,9 @@
   <logger name="dev.quorate.ensemble.execute.PlanExecutor" level="OFF"/>
   <!-- Fabric8 warns about every resource whose API version is not v1, including Quorate's. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
+  <!-- As in a backup pod. -->
+  <logger name="com.azure" level="OFF"/>
+  <logger name="com.microsoft" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="STDOUT"/>
   </root>

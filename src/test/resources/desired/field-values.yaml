@@ -95,6 +95,17 @@ restoreFrom.backup: {from: zk-1, to: zk-2, given: {restoreFrom: {storage: {claim
 restoreFrom.storage.claimName: {from: backups, to: others, given: {restoreFrom: {storage: {}}}}
 restoreFrom.storage.path: {from: prod/zk, to: test/zk, given: {restoreFrom: {storage: {claimName: backups}}}}
 restoreFrom.storage.keySecretName: {from: mine, to: yours, given: {restoreFrom: {storage: {claimName: backups}}}}
+restoreFrom.storage.azure.account: {from: mine, to: yours, given: {restoreFrom: {storage: {azure: {account: mine, container: mine}}}}}
+restoreFrom.storage.azure.container: {from: mine, to: yours, given: {restoreFrom: {storage: {azure: {account: mine, container: mine}}}}}
+restoreFrom.storage.azure.endpoint: {from: "http://a:9000", to: "http://b:9000", given: {restoreFrom: {storage: {azure: {account: mine, container: mine, secretName: mine}}}}}
+restoreFrom.storage.azure.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {azure: {account: mine, container: mine}}}}}
+restoreFrom.storage.azure.proxy.url: {from: "http://a:3128", to: "http://b:3128", given: {restoreFrom: {storage: {azure: {account: mine, container: mine}}}}}
+restoreFrom.storage.azure.proxy.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {azure: {account: mine, container: mine, proxy: {url: "http://a:3128"}}}}}}
+restoreFrom.storage.gcs.bucket: {from: mine, to: yours, given: {restoreFrom: {storage: {gcs: {bucket: mine}}}}}
+restoreFrom.storage.gcs.endpoint: {from: "http://a:9000", to: "http://b:9000", given: {restoreFrom: {storage: {gcs: {bucket: mine, secretName: mine}}}}}
+restoreFrom.storage.gcs.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {gcs: {bucket: mine}}}}}
+restoreFrom.storage.gcs.proxy.url: {from: "http://a:3128", to: "http://b:3128", given: {restoreFrom: {storage: {gcs: {bucket: mine}}}}}
+restoreFrom.storage.gcs.proxy.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {gcs: {bucket: mine, proxy: {url: "http://a:3128"}}}}}}
 restoreFrom.storage.s3.bucket: {from: mine, to: yours}
 restoreFrom.storage.s3.region: {from: eu-west-1, to: eu-west-2, given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
 restoreFrom.storage.s3.endpoint: {from: "http://a:9000", to: "http://b:9000", given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}

@@ -58,6 +58,16 @@
               nodeSelector: {pool: backups}
               nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}
               tolerations: [{key: dedicated, operator: Exists}]
+    - set:
+        restoreFrom:
+          storage:
+            azure:
+              {account: quorate, container: backups, endpoint: "http://127.0.0.1:9", secretName: azure, proxy: {url: "http://127.0.0.1:9", secretName: proxy}}
+    - set:
+        restoreFrom:
+          storage:
+            gcs:
+              {bucket: backups, endpoint: "http://127.0.0.1:9", secretName: gcs, proxy: {url: "http://127.0.0.1:9", secretName: proxy}}
     - set: {paused: true}
       outcome: {reports: spec.paused is true}
       waits: InvalidSpec
@@ -425,6 +435,18 @@
   edits:
     - set: {storage: {s3: {proxy: {url: "http://$S3", secretName: proxy-login}}}}
       outcome: {reports: [Ready=False, proxy-login]}
+      waits: BackupsSuspended
+    - set:
+        storage:
+          s3: null
+          azure: {account: quorate, container: backups, endpoint: "http://$S3", secretName: missing-keys, proxy: {url: "http://$S3", secretName: proxy-login}}
+      outcome: {reports: [Ready=False, missing-keys]}
+      waits: BackupsSuspended
+    - set:
+        storage:
+          s3: null
+          gcs: {bucket: backups, endpoint: "http://$S3", secretName: missing-keys, proxy: {url: "http://$S3", secretName: proxy-login}}
+      outcome: {reports: [Ready=False, missing-keys]}
       waits: BackupsSuspended
     - set: {storage: {s3: null, claimName: backups}}
       outcome: {reports: BackupsAsScheduled}

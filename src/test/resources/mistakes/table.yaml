@@ -441,6 +441,77 @@ setups:
         create: {reports: proxy-login}
         outcome: works
 
+  - name: restored-from-azure
+    kind: ZookeeperCluster
+    needs: [objects, azure, backup_in_azure]
+    spec: {replicas: 1, restoreFrom: {storage: {path: shop, keySecretName: key}}}
+    rows:
+      - field: restoreFrom.storage.azure.account
+        right: quorate
+        wrong: qourate
+        create: {reports: [CrashLoop, qourate]}
+        edit: works
+        recreate: {reports: RestoreRefused}
+        omit: rejected
+      - field: restoreFrom.storage.azure.container
+        right: backups
+        wrong: bakcups
+        create: {reports: [CrashLoop, bakcups]}
+        edit: works
+        recreate: {reports: RestoreRefused}
+        omit: rejected
+      - field: restoreFrom.storage.azure.endpoint
+        right: http://$AZURE/quorate
+        wrong: https://$AZURE/quorate
+        create: {reports: [CrashLoop, without TLS]}
+        edit: works
+        recreate: {reports: RestoreRefused}
+        omit: {notApplicable: "Without an endpoint, the manifest refers to a cloud, which no test may contact."}
+      - field: restoreFrom.storage.azure.secretName
+        right: azure
+        wrong: azure-keys
+        create: {reports: azure-keys}
+        outcome: works
+        omit: {notApplicable: "Without a Secret, the manifest asks for a workload identity, which only a cloud provides."}
+      - {field: restoreFrom.storage.azure.proxy.url, wrong: "http://me:password@127.0.0.1:9", outcome: rejected}
+      - field: restoreFrom.storage.azure.proxy.secretName
+        wrong: proxy-login
+        with: {restoreFrom: {storage: {azure: {proxy: {url: "http://127.0.0.1:9"}}}}}
+        create: {reports: proxy-login}
+        outcome: works
+
+  - name: restored-from-gcs
+    kind: ZookeeperCluster
+    needs: [objects, gcs, backup_in_gcs]
+    spec: {replicas: 1, restoreFrom: {storage: {path: shop, keySecretName: key}}}
+    rows:
+      - field: restoreFrom.storage.gcs.bucket
+        right: backups
+        wrong: bakcups
+        create: {reports: [CrashLoop, bakcups]}
+        edit: works
+        recreate: {reports: RestoreRefused}
+        omit: rejected
+      - field: restoreFrom.storage.gcs.endpoint
+        right: http://$GCS
+        wrong: https://$GCS
+        create: {reports: [CrashLoop, without TLS]}
+        edit: works
+        recreate: {reports: RestoreRefused}
+        omit: {notApplicable: "Without an endpoint, the manifest refers to a cloud, which no test may contact."}
+      - field: restoreFrom.storage.gcs.secretName
+        right: gcs
+        wrong: gcs-keys
+        create: {reports: gcs-keys}
+        outcome: works
+        omit: {notApplicable: "Without a Secret, the manifest asks for a workload identity, which only a cloud provides."}
+      - {field: restoreFrom.storage.gcs.proxy.url, wrong: "http://me:password@127.0.0.1:9", outcome: rejected}
+      - field: restoreFrom.storage.gcs.proxy.secretName
+        wrong: proxy-login
+        with: {restoreFrom: {storage: {gcs: {proxy: {url: "http://127.0.0.1:9"}}}}}
+        create: {reports: proxy-login}
+        outcome: works
+
   - name: adopted
     kind: ZookeeperCluster
     needs: [servers_to_adopt]
@@ -572,6 +643,37 @@ setups:
         with: {storage: {s3: {proxy: {url: "http://$S3"}}}}
         create: {reports: proxy-login}
 
+  - name: in-azure
+    kind: ZookeeperBackup
+    needs: [azure, ensemble]
+    step: {says: create a new ZookeeperBackup, action: recreate}
+    spec: {clusterRef: {name: zk}}
+    rows:
+      - {field: storage.azure.account, right: quorate, wrong: qourate, create: {reports: [BackupFailed, qourate]}}
+      - {field: storage.azure.container, right: backups, wrong: bakcups, create: {reports: [BackupFailed, bakcups]}}
+      - {field: storage.azure.endpoint, right: "http://$AZURE/quorate", wrong: "https://$AZURE/quorate", create: {reports: [BackupFailed, without TLS]}}
+      - {field: storage.azure.secretName, right: azure, wrong: azure-keys, create: {reports: azure-keys}}
+      - {field: storage.azure.proxy.url, wrong: "http://me:password@127.0.0.1:9", create: rejected}
+      - field: storage.azure.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {azure: {proxy: {url: "http://127.0.0.1:9"}}}}
+        create: {reports: proxy-login}
+
+  - name: in-gcs
+    kind: ZookeeperBackup
+    needs: [gcs, ensemble]
+    step: {says: create a new ZookeeperBackup, action: recreate}
+    spec: {clusterRef: {name: zk}}
+    rows:
+      - {field: storage.gcs.bucket, right: backups, wrong: bakcups, create: {reports: [BackupFailed, bakcups]}}
+      - {field: storage.gcs.endpoint, right: "http://$GCS", wrong: "https://$GCS", create: {reports: [BackupFailed, without TLS]}}
+      - {field: storage.gcs.secretName, right: gcs, wrong: gcs-keys, create: {reports: gcs-keys}}
+      - {field: storage.gcs.proxy.url, wrong: "http://me:password@127.0.0.1:9", create: rejected}
+      - field: storage.gcs.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {gcs: {proxy: {url: "http://127.0.0.1:9"}}}}
+        create: {reports: proxy-login}
+
   - name: yearly
     kind: ZookeeperBackupSchedule
     needs: [objects, ensemble]
@@ -622,6 +724,37 @@ setups:
       - field: storage.s3.proxy.secretName
         wrong: proxy-login
         with: {storage: {s3: {proxy: {url: "http://$S3"}}}}
+        create: {reports: proxy-login}
+
+  - name: in-azure
+    kind: ZookeeperBackupSchedule
+    needs: [azure, ensemble]
+    ready: [Ready=True, LogStored=True]
+    spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true}
+    rows:
+      - {field: storage.azure.account, right: quorate, wrong: qourate, create: {reports: [StorageUnavailable, qourate]}}
+      - {field: storage.azure.container, right: backups, wrong: bakcups, create: {reports: [StorageUnavailable, bakcups]}}
+      - {field: storage.azure.endpoint, right: "http://$AZURE/quorate", wrong: "https://$AZURE/quorate", create: {reports: [StorageUnavailable, without TLS]}}
+      - {field: storage.azure.secretName, right: azure, wrong: azure-keys, create: {reports: azure-keys}}
+      - {field: storage.azure.proxy.url, wrong: "http://me:password@127.0.0.1:9", create: rejected}
+      - field: storage.azure.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {azure: {proxy: {url: "http://127.0.0.1:9"}}}}
+        create: {reports: proxy-login}
+
+  - name: in-gcs
+    kind: ZookeeperBackupSchedule
+    needs: [gcs, ensemble]
+    ready: [Ready=True, LogStored=True]
+    spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true}
+    rows:
+      - {field: storage.gcs.bucket, right: backups, wrong: bakcups, create: {reports: [StorageUnavailable, bakcups]}}
+      - {field: storage.gcs.endpoint, right: "http://$GCS", wrong: "https://$GCS", create: {reports: [StorageUnavailable, without TLS]}}
+      - {field: storage.gcs.secretName, right: gcs, wrong: gcs-keys, create: {reports: gcs-keys}}
+      - {field: storage.gcs.proxy.url, wrong: "http://me:password@127.0.0.1:9", create: rejected}
+      - field: storage.gcs.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {gcs: {proxy: {url: "http://127.0.0.1:9"}}}}
         create: {reports: proxy-login}
 
   - name: subtree
@@ -679,4 +812,37 @@ setups:
       - field: storage.s3.proxy.secretName
         wrong: proxy-login
         with: {storage: {s3: {proxy: {url: "http://$S3"}}}}
+        create: {reports: proxy-login}
+
+  - name: check-in-azure
+    kind: ZookeeperRestore
+    needs: [objects, azure, backup_in_azure]
+    ready: DataRestorable
+    step: {says: create a new ZookeeperRestore, action: recreate}
+    spec: {clusterRef: {name: zk}, mode: Check, check: {memoryMebibytes: 256}, storage: {path: shop, keySecretName: key}}
+    rows:
+      - {field: storage.azure.account, right: quorate, wrong: qourate, create: {reports: [DataNotRestorable, qourate]}}
+      - {field: storage.azure.container, right: backups, wrong: bakcups, create: {reports: [DataNotRestorable, bakcups]}}
+      - {field: storage.azure.endpoint, right: "http://$AZURE/quorate", wrong: "https://$AZURE/quorate", create: {reports: [DataNotRestorable, without TLS]}}
+      - {field: storage.azure.secretName, right: azure, wrong: azure-keys, create: {reports: azure-keys}}
+      - {field: storage.azure.proxy.url, wrong: "http://me:password@127.0.0.1:9", create: rejected}
+      - field: storage.azure.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {azure: {proxy: {url: "http://127.0.0.1:9"}}}}
+        create: {reports: proxy-login}
+
+  - name: check-in-gcs
+    kind: ZookeeperRestore
+    needs: [objects, gcs, backup_in_gcs]
+    ready: DataRestorable
+    step: {says: create a new ZookeeperRestore, action: recreate}
+    spec: {clusterRef: {name: zk}, mode: Check, check: {memoryMebibytes: 256}, storage: {path: shop, keySecretName: key}}
+    rows:
+      - {field: storage.gcs.bucket, right: backups, wrong: bakcups, create: {reports: [DataNotRestorable, bakcups]}}
+      - {field: storage.gcs.endpoint, right: "http://$GCS", wrong: "https://$GCS", create: {reports: [DataNotRestorable, without TLS]}}
+      - {field: storage.gcs.secretName, right: gcs, wrong: gcs-keys, create: {reports: gcs-keys}}
+      - {field: storage.gcs.proxy.url, wrong: "http://me:password@127.0.0.1:9", create: rejected}
+      - field: storage.gcs.proxy.secretName
+        wrong: proxy-login
+        with: {storage: {gcs: {proxy: {url: "http://127.0.0.1:9"}}}}
         create: {reports: proxy-login}

@@ -75,6 +75,8 @@ public final class BackupMain {
 
   public static void main(String[] args) throws InterruptedException {
     IpFamilyPreference.configure(System.getenv(), System.getProperties());
+    // By default, the JDK's HTTP client does not send a login to a proxy when it opens a tunnel.
+    System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "none");
     LogSetup.apply(
         new OperatorConfig.Log(OperatorConfig.Log.Format.TEXT, OperatorConfig.Log.Level.INFO));
     var task = Task.of(List.of(args));

@@ -4,19 +4,25 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** Where backups are stored: in an S3 bucket or on a PVC. */
+/** Where backups are stored: in object storage or on a PVC. */
 @ResourcePart
 @ValidationRule(
-    value = "has(self.s3) != has(self.claimName)",
-    message = "storage: requires exactly one of s3 and claimName; set one of them")
+    value =
+        "[has(self.s3), has(self.azure), has(self.gcs), has(self.claimName)].exists_one(isSet, isSet)",
+    message = "storage: requires exactly one of s3, azure, gcs and claimName; set one of them")
 public record BackupStorageSpec(
     @JsonPropertyDescription(
-            "Stores backups in an Amazon S3 or S3-compatible bucket. Set either s3 or"
-                + " claimName.")
+            "Stores backups in an Amazon S3 or S3-compatible bucket. Set exactly one of s3, azure, gcs and claimName.")
         S3Spec s3,
     @JsonPropertyDescription(
+            "Stores backups in Azure Blob Storage. If unset, s3, gcs or claimName is required.")
+        AzureSpec azure,
+    @JsonPropertyDescription(
+            "Stores backups in Google Cloud Storage. If unset, s3, azure or claimName is required.")
+        GcsSpec gcs,
+    @JsonPropertyDescription(
             "Stores backups on this existing PersistentVolumeClaim (PVC) in the same namespace."
-                + " Use storage that cannot fail together with the members' volumes. If unset, s3 is"
+                + " Use storage that cannot fail together with the members' volumes. If unset, s3, azure or gcs is"
                 + " required.")
         @Size(min = 1, max = 253)
         @ValidationRule(
@@ -26,7 +32,7 @@ public record BackupStorageSpec(
         @Change(Cost.NOTHING)
         String claimName,
     @JsonPropertyDescription(
-            "Directory in the bucket (key prefix) or on the PVC, for example backups/zk."
+            "Directory in the bucket or container (key prefix), or on the PVC, for example backups/zk."
                 + " Default: <namespace>/<ZookeeperCluster name>.")
         @Size(min = 1, max = 200)
         @ValidationRule(
@@ -55,6 +61,17 @@ public record BackupStorageSpec(
     @JsonPropertyDescription(
             "Identity and placement of the pods that access this storage. If unset, the pods run where the members can and use their ServiceAccount; a restore check uses the namespace's default one.")
         BackupPodSpec pod) {
+
+  /**
+   * Creates a spec for S3 or a PVC.
+   *
+   * @deprecated kept only for the signature of an earlier release; use the canonical constructor
+   */
+  @Deprecated
+  public BackupStorageSpec(
+      S3Spec s3, String claimName, String path, String keySecretName, BackupPodSpec pod) {
+    this(s3, null, null, claimName, path, keySecretName, pod);
+  }
 
   /**
    * Creates a spec whose pods have the default identity.

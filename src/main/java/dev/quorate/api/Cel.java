@@ -4,6 +4,10 @@ package dev.quorate.api;
 final class Cel {
   private Cel() {}
 
+  /** The URL of a storage service, which may have a path but no query. */
+  static final String STORAGE_URL =
+      "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')";
+
   static final String KEYS =
       "self.all(k,"
           + " k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))";

@@ -32,9 +32,7 @@ public record S3Spec(
                 + " https://minio.example.com:9000. Default: the AWS endpoint of the region.")
         @Size(min = 1, max = 300)
         @ValidationRule(
-            value =
-                Cel.UNCHANGED
-                    + "self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}(/[\\w.~-]+)*/?\\s*$')",
+            value = Cel.UNCHANGED + Cel.STORAGE_URL,
             message =
                 "s3.endpoint: must be a URL without the bucket, for example"
                     + " https://minio.example.com:9000",

@@ -58,7 +58,8 @@ public record ZookeeperBackupScheduleSpec(
     @JsonPropertyDescription(
             "If true, the schedule takes no backups and archives no transactions. Default: false.")
         Boolean suspend,
-    @JsonPropertyDescription("Where the backups are stored: in an S3 bucket or on a PVC.") @Required
+    @JsonPropertyDescription("Where the backups are stored: in object storage or on a PVC.")
+        @Required
         BackupStorageSpec storage,
     List<String> unreadable) {
   /**

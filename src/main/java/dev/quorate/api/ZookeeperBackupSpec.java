@@ -22,7 +22,7 @@ public record ZookeeperBackupSpec(
                 + " resource.")
         @Required
         ClusterReferenceSpec clusterRef,
-    @JsonPropertyDescription("Where the backup is stored: in an S3 bucket or on a PVC.") @Required
+    @JsonPropertyDescription("Where the backup is stored: in object storage or on a PVC.") @Required
         BackupStorageSpec storage,
     List<String> unreadable) {
   /** Omits and reports values of the wrong type. */

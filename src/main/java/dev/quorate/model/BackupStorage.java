@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * The validated location of backups: a directory on a PVC or in an S3 bucket.
+ * The validated location of backups: a directory on a PVC or in object storage.
  *
  * @param path the directory within the PVC or bucket, without leading or trailing slashes
  * @param type the PVC or bucket
@@ -48,6 +49,13 @@ public record BackupStorage(
     /** Returns a copy with a different ServiceAccount. */
     public PodIdentity withServiceAccount(String name) {
       return new PodIdentity(Optional.of(name), labels, annotations, placement);
+    }
+
+    /** Returns a copy with one more label. */
+    public PodIdentity withLabel(String key, String value) {
+      var all = new TreeMap<>(labels);
+      all.put(key, value);
+      return new PodIdentity(serviceAccount, all, annotations, placement);
     }
 
     /** Returns a copy that also has the ensemble's labels and annotations. Its own values win. */

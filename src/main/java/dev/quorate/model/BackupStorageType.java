@@ -11,7 +11,7 @@ public sealed interface BackupStorageType {
    * Identifies a PVC or a bucket.
    *
    * @param name the kind and the name, as messages show them
-   * @param endpoint the URL of the service, unless it is the default one
+   * @param endpoint the URL of the service; empty for a PVC and for AWS
    */
   record Id(String name, Optional<String> endpoint) {}
 
@@ -51,6 +51,26 @@ public sealed interface BackupStorageType {
     @Override
     public Id id() {
       return new Id("S3 bucket " + name, endpoint);
+    }
+  }
+
+  /**
+   * A container in Azure Blob Storage, or a bucket in Google Cloud Storage.
+   *
+   * @param name the bucket, or {@code account/container}
+   * @param endpoint the URL of the service, without a slash at the end
+   * @param secret the name of the Secret with the credentials; empty for workload identity
+   */
+  record Cloud(
+      CloudVendor vendor,
+      String name,
+      String endpoint,
+      Optional<String> secret,
+      Optional<Proxy> proxy)
+      implements BackupStorageType {
+    @Override
+    public Id id() {
+      return new Id(vendor.describe(name), Optional.of(endpoint));
     }
   }
 }

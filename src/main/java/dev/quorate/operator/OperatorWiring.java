@@ -231,6 +231,7 @@ public final class OperatorWiring {
         shipped.cpu(),
         dependencies.namespace(),
         shipped.backupImage(),
+        config.storageTokenHosts(),
         shipped.assignedUsers());
   }
 }

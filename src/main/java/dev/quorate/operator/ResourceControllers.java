@@ -80,6 +80,7 @@ record ResourceControllers(
         resourceLoopSettings(dependencies),
         dependencies.installation(),
         image,
+        dependencies.config().storageTokenHosts(),
         () -> openShiftDetector.get().orElse(false),
         ensemble -> requestLogUpload(sessions, ensemble),
         dependencies.config().diagnosis().readMemberLogs()

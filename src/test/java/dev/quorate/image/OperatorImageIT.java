@@ -161,6 +161,22 @@ class OperatorImageIT {
         .isSubsetOf(present);
   }
 
+  @Test
+  void onlyBackupPodsHaveTheCloudLibraries() throws IOException {
+    var operatorArguments = Files.readString(root.resolve("app/quorate.args"));
+    var names =
+        listFiles("app/libs").stream().map(file -> Path.of(file).getFileName().toString()).toList();
+    var withoutOperator =
+        names.stream().filter(name -> !operatorArguments.contains("/" + name)).toList();
+
+    assertThat(withoutOperator)
+        .anyMatch(name -> name.startsWith("azure-storage-blob"))
+        .anyMatch(name -> name.startsWith("google-auth"));
+    assertThat(names)
+        .filteredOn(name -> Files.notExists(Path.of("target/quorate-cli/lib", name)))
+        .containsExactlyElementsOf(withoutOperator);
+  }
+
   /** Without this module, the JVM exits if a cluster injects a Java agent. */
   @Test
   void runtimeCanLoadJavaAgents() throws IOException {

@@ -2,7 +2,9 @@ package dev.quorate.mistakes;
 
 import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
+import dev.quorate.model.CloudVendor;
 import dev.quorate.scenario.UserShell;
+import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.S3TestServer;
 import dev.quorate.testing.SlowMachineSettings;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -29,6 +32,7 @@ final class Platform implements AutoCloseable {
   private final UserShell shell;
   private final AtomicInteger namespaces = new AtomicInteger();
   private final Map<Object, FutureTask<?>> shared = new ConcurrentHashMap<>();
+  private final Map<CloudVendor, CloudEmulator> emulators = new EnumMap<>(CloudVendor.class);
   private S3TestServer s3;
 
   /**
@@ -71,6 +75,18 @@ final class Platform implements AutoCloseable {
     return s3;
   }
 
+  synchronized CloudEmulator emulator(CloudVendor vendor)
+      throws IOException, GeneralSecurityException {
+    if (!emulators.containsKey(vendor)) {
+      emulators.put(vendor, new CloudEmulator(vendor, newFolder(), "127.0.0.1", Map.of()));
+    }
+    return emulators.get(vendor);
+  }
+
+  Path newFolder() throws IOException {
+    return Files.createTempDirectory(folder, "files");
+  }
+
   /** Returns the objects of an ensemble that was created with the correct manifest. */
   Snapshot objectsWithoutMistake(Setup setup) throws Exception {
     return once(
@@ -109,6 +125,7 @@ final class Platform implements AutoCloseable {
   public synchronized void close() {
     certManager.close();
     local.close();
+    emulators.values().forEach(CloudEmulator::close);
     if (s3 != null) {
       s3.close();
     }

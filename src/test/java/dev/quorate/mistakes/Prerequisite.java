@@ -3,6 +3,7 @@ package dev.quorate.mistakes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.ensemble.desired.CertificateHostNames;
+import dev.quorate.model.CloudVendor;
 import dev.quorate.model.SecretData;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
@@ -27,6 +28,10 @@ enum Prerequisite {
   OBJECTS,
   /** An S3 server at {@code $S3} with the bucket {@code backups}, and the Secret {@code s3}. */
   BUCKET,
+  /** Azurite at {@code $AZURE} with the container {@code backups}, and the Secret {@code azure}. */
+  AZURE,
+  /** The same for Google Cloud Storage, with {@code $GCS} and the Secret {@code gcs}. */
+  GCS,
   /** The Secret {@code company} with a certificate for the members, and its CA. */
   CERTIFICATE,
   /**
@@ -47,6 +52,10 @@ enum Prerequisite {
   BACKUP_ON_PVC,
   /** The same backup in the bucket. */
   BACKUP_IN_BUCKET,
+  /** The same backup in Azurite. */
+  BACKUP_IN_AZURE,
+  /** The same backup in the emulator of Google Cloud Storage. */
+  BACKUP_IN_GCS,
   /** A transaction log archive of {@code zk} on the PVC, which covers the time {@code $TIME}. */
   ARCHIVE,
   /** A StatefulSet {@code zk} of unmanaged servers with data, as a Helm chart creates it. */
@@ -61,7 +70,13 @@ enum Prerequisite {
 
   /** Whether an ensemble takes over {@link #EARLIER_DATA} from this prerequisite. */
   boolean hasData() {
-    return List.of(BACKUP_ON_PVC, BACKUP_IN_BUCKET, SERVERS_TO_ADOPT, SERVERS_TO_MIGRATE)
+    return List.of(
+            BACKUP_ON_PVC,
+            BACKUP_IN_BUCKET,
+            BACKUP_IN_AZURE,
+            BACKUP_IN_GCS,
+            SERVERS_TO_ADOPT,
+            SERVERS_TO_MIGRATE)
         .contains(this);
   }
 
@@ -70,6 +85,8 @@ enum Prerequisite {
     switch (this) {
       case OBJECTS -> sandbox.applyFile("objects.yaml");
       case BUCKET -> provideBucket(sandbox);
+      case AZURE -> provideEmulator(sandbox, CloudVendor.AZURE);
+      case GCS -> provideEmulator(sandbox, CloudVendor.GOOGLE);
       case CERTIFICATE -> provideCertificate(sandbox);
       case KEYTAB -> createSecret(sandbox, "keytab", Map.of("keytab", keytab()));
       case ENSEMBLE -> startEnsemble(sandbox, Table.ensemble());
@@ -83,6 +100,10 @@ enum Prerequisite {
       case BACKUP_IN_BUCKET ->
           platform.once(
               this, Path.class, () -> copyBackup(platform, platform.s3().bucketFolder(BACKUPS)));
+      case BACKUP_IN_AZURE ->
+          platform.once(this, Path.class, () -> uploadBackup(platform, CloudVendor.AZURE));
+      case BACKUP_IN_GCS ->
+          platform.once(this, Path.class, () -> uploadBackup(platform, CloudVendor.GOOGLE));
       case ARCHIVE -> startArchive(sandbox);
       case SERVERS_TO_ADOPT -> startServers(sandbox, "zk", spec.path("replicas").asInt(), false);
       case SERVERS_TO_MIGRATE -> startServers(sandbox, "old", 3, true);
@@ -97,6 +118,24 @@ enum Prerequisite {
         Map.of(
             "AWS_ACCESS_KEY_ID", S3TestServer.USER, "AWS_SECRET_ACCESS_KEY", S3TestServer.PASSWORD);
     createSecret(sandbox, "s3", SecretData.encode(keys));
+  }
+
+  private void provideEmulator(Sandbox sandbox, CloudVendor vendor) throws Exception {
+    var emulator = sandbox.platform().emulator(vendor);
+    sandbox.define(name(), emulator.endpoint().getAuthority());
+    createSecret(sandbox, vendor.field(), SecretData.encode(emulator.secret()));
+  }
+
+  private static Path uploadBackup(Platform platform, CloudVendor vendor) throws Exception {
+    var folder = platform.newFolder();
+    copyBackup(platform, folder);
+    try (var storage = platform.emulator(vendor).open("shop");
+        var files = Files.list(folder.resolve("shop"))) {
+      for (var file : files.toList()) {
+        storage.put(file.getFileName().toString(), file);
+      }
+    }
+    return folder;
   }
 
   private static void provideCertificate(Sandbox sandbox) throws Exception {

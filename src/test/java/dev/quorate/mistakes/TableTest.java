@@ -10,6 +10,7 @@ import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the table of mistakes against the CRDs and the validator, without starting a server. */
@@ -40,16 +41,17 @@ class TableTest {
         .isEmpty();
   }
 
-  /** Without these two fields, a pod would turn to AWS and to the instance metadata service. */
-  @Test
-  void everyBucketIsOnTheTestServer() {
+  /** Without these two fields, a pod would turn to a cloud and to its metadata service. */
+  @ParameterizedTest
+  @CsvSource({"s3, $S3", "azure, $AZURE/quorate", "gcs, $GCS"})
+  void everyBucketIsOnATestServer(String section, String server) {
     assertThat(CASES)
         .filteredOn(one -> one.applies() && one.outcome().type() != Outcome.Type.REJECTED)
-        .flatExtracting(one -> one.wrongSpec().findValues("s3"))
+        .flatExtracting(one -> one.wrongSpec().findValues(section))
         .isNotEmpty()
-        .allSatisfy(s3 -> {
-          assertThat(s3.path("endpoint").asText()).endsWith("://$S3");
-          assertThat(s3.path("secretName").asText()).isNotEmpty();
+        .allSatisfy(bucket -> {
+          assertThat(bucket.path("endpoint").asText()).endsWith("://" + server);
+          assertThat(bucket.path("secretName").asText()).isNotEmpty();
         });
   }
 
@@ -75,7 +77,7 @@ class TableTest {
     String json =
         Specs.manifest(Setup.CLUSTER, Sandbox.ENSEMBLE, spec)
             .toString()
-            .replace("$S3", "127.0.0.1:9000")
+            .replaceAll("\\$(S3|AZURE|GCS)", "127.0.0.1:9000")
             .replace("$NAMESPACE", "shop");
     var manifest = Yaml.parse(ObjectNode.class, "%s", json);
     manifest.withObjectProperty("metadata").put("namespace", "shop").put("uid", "u");

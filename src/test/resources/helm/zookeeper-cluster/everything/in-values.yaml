@@ -27,3 +27,5 @@ znodes:
   open:
 backups:
   nightly: {schedule: "0 1 * * *", keep: {last: 14}, storage: {s3: {bucket: backups, secretName: store}}}
+  azure: {schedule: "@daily", storage: {azure: {account: acme, container: backups}}}
+  gcs: {schedule: "@daily", storage: {gcs: {bucket: backups, secretName: store}}}

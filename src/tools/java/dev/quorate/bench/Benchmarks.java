@@ -15,6 +15,7 @@ public final class Benchmarks {
       new TreeMap<>(
           Map.ofEntries(
               Map.entry("cli", CliBench::new),
+              Map.entry("cloud-storage", CloudStorageBench::new),
               Map.entry("failover", OperatorFailoverBench::new),
               Map.entry("fleet", FleetBench::new),
               Map.entry("growth", GrowthBench::new),

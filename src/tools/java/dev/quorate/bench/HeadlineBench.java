@@ -73,23 +73,6 @@ final class HeadlineBench {
         });
   }
 
-  /** Returns the storage as JSON. */
-  private String createEncryptedStorage(S3TestServer server) {
-    server.bucketFolder("backups");
-    cluster.applyManifest(
-        """
-        apiVersion: v1
-        kind: Secret
-        metadata: {name: store}
-        stringData: {AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s, key: %s}
-        """
-            .formatted(S3TestServer.USER, S3TestServer.PASSWORD, "ab".repeat(32)));
-    return """
-    {"keySecretName": "store", "s3": {"bucket": "backups", "secretName": "store", "endpoint": "%s"}}\
-    """
-        .formatted(server.address());
-  }
-
   private void withEnsembles(ResultTable resultTable, Step measurement) throws Exception {
     rows = new PageRows(resultTable);
     try (var installed = InstalledCluster.open()) {
@@ -116,7 +99,7 @@ final class HeadlineBench {
     var folder = Files.createTempDirectory("bucket");
     try (var server = S3TestServer.start(folder, cluster.nodeAddress())) {
       var pvc = QuorateEnsemble.PVC_STORAGE;
-      var s3 = createEncryptedStorage(server);
+      var s3 = quorate.createEncryptedStorage(server);
       rows.compare(
           znodes,
           RUNS,

@@ -1,6 +1,7 @@
 package dev.quorate.bench;
 
 import dev.quorate.model.Labels;
+import dev.quorate.testing.S3TestServer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +48,26 @@ record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEn
   @Override
   public void rollingRestart() {
     cluster.restart(name);
+  }
+
+  /**
+   * Creates the Secret {@code store} with the credentials and a key, and returns the storage as
+   * JSON.
+   */
+  String createEncryptedStorage(S3TestServer server) {
+    server.bucketFolder("backups");
+    cluster.applyManifest(
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: store}
+        stringData: {AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s, key: %s}
+        """
+            .formatted(S3TestServer.USER, S3TestServer.PASSWORD, "ab".repeat(32)));
+    return """
+    {"keySecretName": "store", "s3": {"bucket": "backups", "secretName": "store", "endpoint": "%s"}}\
+    """
+        .formatted(server.address());
   }
 
   void backUp(String backup, String storage) {

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
  * @param root the directory that becomes the root of the image's file system
  */
 public record ImageLayout(Path root) {
+  /** The libraries for Azure and Google Cloud, which only backup pods have on their class path. */
+  private static final Pattern CLOUD_LIBRARY =
+      Pattern.compile("(azure|msal4j|reactor|google|api-common|gson|grpc|opencensus)-.*");
 
   public Path runtimeDirectory() {
     return root.resolve("opt/quorate");
@@ -45,9 +49,12 @@ public record ImageLayout(Path root) {
     return appDirectory().resolve("quorate.args");
   }
 
-  /** Returns the operator's jar followed by its dependencies, in a stable order. */
+  /** Returns the operator's jar followed by the dependencies of its process, in a stable order. */
   public List<Path> jars() {
-    return Stream.of("classpath", "libs").flatMap(this::jarsIn).toList();
+    return Stream.of("classpath", "libs")
+        .flatMap(this::jarsIn)
+        .filter(jar -> !CLOUD_LIBRARY.matcher(jar.getFileName().toString()).matches())
+        .toList();
   }
 
   private Stream<Path> jarsIn(String directory) {

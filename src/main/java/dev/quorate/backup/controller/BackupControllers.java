@@ -26,6 +26,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,6 +59,8 @@ public final class BackupControllers implements AutoCloseable {
    * @param installation the name that identifies this installation of the operator to other
    *     installations
    * @param image provides the image of backup pods
+   * @param storageTokenHosts the hosts besides the vendors' that may get the token of a workload
+   *     identity
    * @param assignsUids whether the Kubernetes cluster assigns the user IDs of pods, as OpenShift
    *     does
    * @param logUploadSender asks the log archive pods of an ensemble to upload at once
@@ -68,6 +71,7 @@ public final class BackupControllers implements AutoCloseable {
       ControllerGroup.SharedContext loopContext,
       String installation,
       BackupImageProvider image,
+      Set<String> storageTokenHosts,
       BooleanSupplier assignsUids,
       Consumer<CachedEnsemble> logUploadSender,
       Function<Pod, List<String>> logReader,
@@ -90,6 +94,7 @@ public final class BackupControllers implements AutoCloseable {
     uploads = new LogUploadRequester(ensembles, dependencies.logUploadSender());
     var writer = new ObjectWriter(client);
     var pods = new BackupPodLauncher(writer, dependencies.image(), this::findRetention);
+    var validator = new BackupSpecValidator(dependencies.storageTokenHosts());
     var source =
         new BackupEnsembleLookup(
             new EnsembleLookup(ensembles, client, dependencies.installation()));
@@ -97,6 +102,7 @@ public final class BackupControllers implements AutoCloseable {
         loops.add(
             ZookeeperBackup.class,
             new BackupReconciler(
+                validator,
                 source,
                 pods,
                 dependencies.logReader(),
@@ -108,6 +114,7 @@ public final class BackupControllers implements AutoCloseable {
         loops.add(
             ZookeeperBackupSchedule.class,
             new BackupScheduleReconciler(
+                validator,
                 new LogArchivePods(writer, dependencies.image(), source, dependencies.logReader()),
                 new StorageChecker(pods, source, this::cachedBackups),
                 uploads,
@@ -123,6 +130,7 @@ public final class BackupControllers implements AutoCloseable {
         restoreLoop.add(
             ZookeeperRestore.class,
             new RestoreReconciler(
+                validator,
                 source.ensembles(),
                 pods,
                 new RestoreCheckScheduler(

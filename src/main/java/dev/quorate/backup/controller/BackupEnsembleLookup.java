@@ -83,7 +83,7 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
   /** Other namespaces are ignored, because a tenant could otherwise fill the storage. */
   private boolean isReadByNewEnsemble(ZookeeperBackup backup, ResourceNames source) {
     var spec = backup.getSpec();
-    if (BackupSpecValidator.validate(spec.unreadable(), spec.storage()).isPresent()) {
+    if (!BackupStorageRules.isWellFormed(spec.storage())) {
       return false;
     }
     var storage = BackupStorageRules.toBackupStorage(spec.storage(), source.qualifiedName());

@@ -37,6 +37,7 @@ import java.util.function.Function;
  */
 @ControllerConfiguration(name = "zookeeperbackup", fieldManager = Labels.MANAGER)
 record BackupReconciler(
+    BackupSpecValidator validator,
     BackupEnsembleLookup ensembles,
     BackupPodLauncher pods,
     Function<Pod, List<String>> logReader,
@@ -71,7 +72,8 @@ record BackupReconciler(
     }
     stopUnsafePods(backup, ownedPods);
     var condition =
-        BackupSpecValidator.validate(backup.getSpec().unreadable(), backup.getSpec().storage())
+        validator
+            .validate(backup.getSpec().unreadable(), backup.getSpec().storage())
             .or(() -> checkRunningPods(ownedPods));
     if (condition.isPresent()) {
       return report(backup, condition.get(), context);

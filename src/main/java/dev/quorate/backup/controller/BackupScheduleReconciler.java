@@ -50,6 +50,7 @@ import java.util.stream.Stream;
  */
 @ControllerConfiguration(name = "zookeeperbackupschedule", fieldManager = Labels.MANAGER)
 record BackupScheduleReconciler(
+    BackupSpecValidator validator,
     LogArchivePods logArchivePods,
     StorageChecker storageChecker,
     LogUploadRequester uploads,
@@ -79,7 +80,7 @@ record BackupScheduleReconciler(
         instanceof EnsembleLookup.Result.OtherInstallation) {
       return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     }
-    var storageViolation = BackupSpecValidator.validate(spec.unreadable(), spec.storage());
+    var storageViolation = validator.validate(spec.unreadable(), spec.storage());
     var archiveBlocker = storageViolation.or(() -> logArchivePods.reconcile(schedule, logPods));
     var archiveStatus = findArchiveStatus(schedule, logPods, archiveBlocker);
     var violation = storageViolation.or(() -> CronSpecParser.validate(spec));

@@ -52,6 +52,7 @@ import java.util.stream.Stream;
  */
 @ControllerConfiguration(name = "zookeeperrestore", fieldManager = Labels.MANAGER)
 record RestoreReconciler(
+    BackupSpecValidator validator,
     EnsembleLookup ensembles,
     BackupPodLauncher pods,
     RestoreCheckScheduler check,
@@ -73,7 +74,7 @@ record RestoreReconciler(
     }
     var owned = OwnedPods.of(restore, context.getSecondaryResources(Pod.class), clock.instant());
     if (spec.mode() == RestoreMode.CHECK) {
-      var violation = BackupSpecValidator.validate(spec.unreadable(), spec.storage());
+      var violation = validator.validate(spec.unreadable(), spec.storage());
       var state = check.reconcile(restore, owned, violation);
       report(restore, state.condition(), Optional.empty(), state.dataTime(), context);
       return requeueAfter(ResourceRequeueDelays.WHILE_WAITING);
@@ -220,7 +221,8 @@ record RestoreReconciler(
    */
   private Optional<ConditionValue> validate(ZookeeperRestore restore) {
     var spec = restore.getSpec();
-    return BackupSpecValidator.validate(spec.unreadable(), spec.storage())
+    return validator
+        .validate(spec.unreadable(), spec.storage())
         .or(() ->
             SubtreeRestoreRules.checkPath(
                     "spec.path", spec.path(), spec.mode() != RestoreMode.REPORT)

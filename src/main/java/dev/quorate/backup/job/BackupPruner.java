@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.storage.ImmutableFiles;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import java.io.IOException;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 record BackupPruner(BackupRepository backupRepository, BackupRetention retention) {
   private static final Logger LOG = LoggerFactory.getLogger(BackupPruner.class);
+
+  /** More names do not fit into the pod's termination message. The next backup deletes the rest. */
+  private static final int MAX_DELETIONS_PER_RUN = 30;
 
   /**
    * The result of pruning.
@@ -52,30 +56,40 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
       pending.ifPresent(all::add);
       var candidates =
           all.stream().filter(backup -> retention.appliesTo(all, backup, newest)).toList();
-      var expired = new ArrayList<>(retention.findExpired(all, newest));
-      var retained = candidates.stream().filter(backup -> !expired.contains(backup)).toList();
-      retained.stream()
-          .filter(backup -> retention.isExpiredLogBase(backup, retained, newest))
-          .forEach(expired::add);
-      if (pending.isPresent()) {
-        expired.retainAll(olderThanLatestIntact(candidates, newest));
-      }
-      for (var backup : expired) {
-        backupRepository.delete(backup);
-        all.remove(backup);
-        if (!backup.isLogBase()) {
-          removed.add(backup.name());
+      var deletable = pending.isPresent() ? olderThanLatestIntact(candidates, newest) : candidates;
+      var immutable = new ImmutableFiles();
+      // An immutable backup leaves this list too, so that it does not keep the log archive.
+      for (var backup : retention.findExpired(all, newest)) {
+        if (deletable.contains(backup) && removed.size() < MAX_DELETIONS_PER_RUN) {
+          delete(backup, immutable).ifPresent(removed::add);
+          all.remove(backup);
         }
-        LOG.info("deleted the expired backup {}", backup.name());
+      }
+      var retained = candidates.stream().filter(all::contains).toList();
+      for (var backup : retained) {
+        if (deletable.contains(backup) && retention.isExpiredLogBase(backup, retained, newest)) {
+          var _ = delete(backup, immutable);
+          all.remove(backup);
+        }
       }
       for (var uid : candidates.stream().map(StoredBackup::uid).distinct().toList()) {
-        pruneLogArchives(uid, all);
+        pruneLogArchives(uid, all, immutable);
       }
-      return new Result(removed, null);
+      return new Result(removed, immutable.describe().orElse(null));
     } catch (IOException e) {
       LOG.warn("cannot delete expired backups: {}", e.getMessage());
       return new Result(removed, e.getMessage());
     }
+  }
+
+  /** Returns the name of the backup if it is gone. */
+  private Optional<String> delete(StoredBackup backup, ImmutableFiles immutable)
+      throws IOException {
+    if (!backupRepository.delete(backup, immutable)) {
+      return Optional.empty();
+    }
+    LOG.info("deleted the expired backup {}", backup.name());
+    return Optional.of(backup.name());
   }
 
   /**
@@ -127,7 +141,8 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
    * Keeps the log archive from the oldest retained scheduled backup on. Manual backups may stay for
    * years, so they do not retain log segments.
    */
-  private void pruneLogArchives(String uid, List<StoredBackup> remaining) throws IOException {
+  private void pruneLogArchives(String uid, List<StoredBackup> remaining, ImmutableFiles immutable)
+      throws IOException {
     var scheduled =
         remaining.stream()
             .filter(backup -> uid.equals(backup.uid()))
@@ -142,7 +157,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
     for (var name : TransactionLogArchive.listArchiveNames(backupRepository.storage(), uid)) {
       backupRepository
           .log(name)
-          .deleteBefore(logs.contains(name) ? oldest : TransactionLogArchive.MAX_ZXID);
+          .deleteBefore(logs.contains(name) ? oldest : TransactionLogArchive.MAX_ZXID, immutable);
     }
   }
 }

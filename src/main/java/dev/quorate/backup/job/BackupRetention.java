@@ -16,9 +16,6 @@ import java.util.function.BinaryOperator;
  *     is ahead of this time does not make backups expire earlier
  */
 public record BackupRetention(int keepLast, int keepDays, Instant requestedAt) {
-  /** More names do not fit into the pod's termination message. The next backup deletes the rest. */
-  private static final int MAX_DELETIONS_PER_RUN = 30;
-
   /** An ensemble without a backup for this many days is considered a deleted predecessor. */
   private static final int INACTIVE_DAYS = 7;
 
@@ -44,10 +41,7 @@ public record BackupRetention(int keepLast, int keepDays, Instant requestedAt) {
         .skip(Math.max(keepLast, 1))
         .filter(backup -> effectiveTime(all, backup, newest).isBefore(cutoff))
         .toList()
-        .reversed()
-        .stream()
-        .limit(MAX_DELETIONS_PER_RUN)
-        .toList();
+        .reversed();
   }
 
   private Instant referenceTime(StoredBackup newest) {

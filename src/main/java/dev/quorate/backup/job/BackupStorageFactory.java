@@ -1,6 +1,8 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupStorageBackend;
+import dev.quorate.backup.storage.CloudBucket;
+import dev.quorate.backup.storage.CloudStorage;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.HttpProxy;
 import dev.quorate.backup.storage.S3Bucket;
@@ -11,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Opens the backup storage for a configured location: an S3 bucket, or a directory on a mounted
+ * Opens the backup storage for a configured location: object storage, or a directory on a mounted
  * volume.
  */
 public final class BackupStorageFactory {
@@ -21,6 +23,7 @@ public final class BackupStorageFactory {
     return switch (location) {
       case StorageLocation.OnPvc pvc -> new DirectoryStorage(Path.of(pvc.folder(), pvc.path()));
       case StorageLocation.InS3 s3 -> new S3Storage(toBucket(s3), s3.path());
+      case StorageLocation.InCloud cloud -> new CloudStorage(toBucket(cloud), cloud.path());
     };
   }
 
@@ -32,6 +35,15 @@ public final class BackupStorageFactory {
         location.pathStyle(),
         Optional.ofNullable(location.secret()).map(Path::of),
         Optional.ofNullable(location.kmsKeyId()),
+        Optional.ofNullable(location.proxy()).map(BackupStorageFactory::toProxy));
+  }
+
+  private static CloudBucket toBucket(StorageLocation.InCloud location) {
+    return new CloudBucket(
+        location.vendor(),
+        location.name(),
+        URI.create(location.endpoint()),
+        Optional.ofNullable(location.secret()).map(Path::of),
         Optional.ofNullable(location.proxy()).map(BackupStorageFactory::toProxy));
   }
 

@@ -1,12 +1,9 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.model.ProxySecretKey;
-import dev.quorate.model.S3SecretKey;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -19,7 +16,6 @@ import software.amazon.awssdk.utils.AttributeMap;
  * not of the JVM, so that requests to members and to a pod identity agent cannot use it.
  */
 final class AwsHttpClients {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(30);
 
   private AwsHttpClients() {}
@@ -53,18 +49,12 @@ final class AwsHttpClients {
       Optional<HttpProxy.Access> proxy, Optional<String> caPem, Duration socketTimeout)
       throws IOException {
     var http =
-        Apache5HttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(socketTimeout);
+        Apache5HttpClient.builder()
+            .connectionTimeout(RequestLimits.CONNECT_TIMEOUT)
+            .socketTimeout(socketTimeout);
     proxy.ifPresent(access -> http.proxyConfiguration(toConfiguration(access)));
-    var cas = new TreeMap<String, String>();
-    caPem.ifPresent(
-        pem -> cas.put(S3SecretKey.CA_CERTIFICATE.key() + " in the Secret in s3.secretName", pem));
-    proxy
-        .flatMap(HttpProxy.Access::caPem)
-        .ifPresent(pem -> cas.put(ProxySecretKey.CA.key() + " in " + HttpProxy.SECRET, pem));
-    if (!cas.isEmpty()) {
-      var trustManagers = S3TrustManagers.withAdditionalCas(cas);
-      http.tlsTrustManagersProvider(() -> trustManagers);
-    }
+    PrivateCaTrust.find("s3", caPem, proxy)
+        .ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
     return http;
   }
 

@@ -270,9 +270,15 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     return new TransactionLogArchive(storage, archiveName, key, work);
   }
 
-  public void delete(StoredBackup backup) throws IOException {
-    storage.delete(backup.file() + MANIFEST_SUFFIX);
-    storage.delete(dataName(backup));
+  /**
+   * Returns whether the backup is no longer listed. Its data stays if its manifest is immutable.
+   */
+  public boolean delete(StoredBackup backup, ImmutableFiles immutable) throws IOException {
+    boolean isUnlisted = immutable.deleteUnlessImmutable(storage, backup.file() + MANIFEST_SUFFIX);
+    if (isUnlisted) {
+      immutable.deleteUnlessImmutable(storage, dataName(backup));
+    }
+    return isUnlisted;
   }
 
   /**
@@ -281,12 +287,13 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
    */
   public void deleteUnfinished(String uid) throws IOException {
     var all = Set.copyOf(storage.list());
+    var immutable = new ImmutableFiles();
     for (var name : storage.list(MAX_JOB_DURATION)) {
       var data = DATA_NAME.matcher(name);
       if (data.matches()
           && data.group("file").endsWith("." + uid)
-          && !all.contains(data.group("file") + MANIFEST_SUFFIX)) {
-        storage.delete(name);
+          && !all.contains(data.group("file") + MANIFEST_SUFFIX)
+          && immutable.deleteUnlessImmutable(storage, name)) {
         LOG.info("deleted {}, which an interrupted backup left behind", name);
       }
     }

@@ -44,7 +44,11 @@ public interface BackupStorageBackend extends AutoCloseable {
    */
   List<String> list(Duration minAge) throws IOException;
 
-  /** Deletes a file if it exists. */
+  /**
+   * Deletes a file if it exists.
+   *
+   * @throws ImmutableFileException if the storage protects this file
+   */
   void delete(String name) throws IOException;
 
   @Override

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -13,16 +14,31 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 
-/**
- * Gives the cause and the remedy of a request that got no usable response.
- *
- * @param host the host that the request was for, also if it went through a proxy
- */
-record ConnectionError(Exception exception, S3Bucket bucket, String host) {
+/** Gives the cause and the remedy of a request that got no usable response. */
+record ConnectionError(Exception exception, Route route) {
+  /**
+   * Where a request went.
+   *
+   * @param section the section of the spec that describes the storage
+   * @param host the host that the request was for, also if it went through a proxy
+   * @param hostFields the fields that determine this host
+   */
+  record Route(String section, String host, String hostFields, Optional<HttpProxy> proxy) {
+    private String field(String name) {
+      return section + "." + name;
+    }
+  }
+
+  /** Whether a repeated request would fail in the same way. */
+  boolean isLasting() {
+    return explainLocalDisk().or(this::explainTls).isPresent();
+  }
+
   @Override
   public String toString() {
     return explainLocalDisk()
@@ -38,10 +54,13 @@ record ConnectionError(Exception exception, S3Bucket bucket, String host) {
 
   /** With a proxy, the pod resolves and connects to nothing else. */
   private Optional<String> explainConnect() {
-    var peer = bucket.proxy().map(proxy -> proxy.url().getHost()).orElse(host);
-    var field = bucket.proxy().isPresent() ? "proxy.url" : bucketAddressFields();
-    var hint = bucket.proxy().isPresent() ? "" : ", or set s3.proxy if the pod needs a proxy";
-    if (has(UnknownHostException.class)) {
+    var peer = route.proxy().map(proxy -> proxy.url().getHost()).orElse(route.host());
+    var field = route.proxy().isPresent() ? "proxy.url" : route.hostFields();
+    var hint =
+        route.proxy().isPresent()
+            ? ""
+            : ", or set %s if the pod needs a proxy".formatted(route.field("proxy"));
+    if (has(UnknownHostException.class) || has(UnresolvedAddressException.class)) {
       return Optional.of(
           "the host name %s cannot be resolved; check %s and the pod's access to DNS%s"
               .formatted(peer, field, hint));
@@ -49,7 +68,7 @@ record ConnectionError(Exception exception, S3Bucket bucket, String host) {
     if (mentions("Connection refused")) {
       return Optional.of(
           "%s refused the connection; check that the service runs, and the host and port in %s"
-              .formatted(peer, bucket.proxy().isPresent() ? field : "s3.endpoint"));
+              .formatted(peer, route.proxy().isPresent() ? field : route.field("endpoint")));
     }
     return Optional.of(
             "%s cannot be reached; check %s, firewalls and egress NetworkPolicies%s"
@@ -64,15 +83,8 @@ record ConnectionError(Exception exception, S3Bucket bucket, String host) {
         || mentions("Network is unreachable");
   }
 
-  private String bucketAddressFields() {
-    if (bucket.endpoint().isEmpty()) {
-      return "s3.region";
-    }
-    return bucket.pathStyle() ? "s3.endpoint" : "s3.endpoint, s3.forcePathStyle";
-  }
-
   private Optional<String> explainTls() {
-    if (mentions("Unsupported or unrecognized SSL message")) {
+    if (mentions("unrecognized SSL message") || mentions("Unrecognized SSL message")) {
       return Optional.of(
           "the port answers without TLS; use http:// or the TLS port in " + urlFields());
     }
@@ -92,15 +104,18 @@ record ConnectionError(Exception exception, S3Bucket bucket, String host) {
   }
 
   private String caRemedy() {
-    return "add the CA certificate as ca.crt to the Secret in s3.secretName"
-        + (bucket.proxy().isEmpty()
+    return "add the CA certificate as ca.crt to the Secret in "
+        + route.field("secretName")
+        + (route.proxy().isEmpty()
             ? ""
             : " or, if it is the proxy's CA, as %s to %s"
                 .formatted(ProxySecretKey.CA.key(), HttpProxy.SECRET));
   }
 
   private String explainTransfer() {
-    return has(SocketTimeoutException.class) || has(ApiCallAttemptTimeoutException.class)
+    return has(SocketTimeoutException.class)
+            || has(TimeoutException.class)
+            || has(ApiCallAttemptTimeoutException.class)
         ? "the request timed out; check the load of the service, the network to it, and "
             + urlFields()
         : "the request got no valid response (%s); check that the service runs, and the scheme and port in %s"
@@ -108,7 +123,7 @@ record ConnectionError(Exception exception, S3Bucket bucket, String host) {
   }
 
   private String urlFields() {
-    return bucket.proxy().isPresent() ? "s3.endpoint or proxy.url" : "s3.endpoint";
+    return route.field("endpoint") + (route.proxy().isPresent() ? " or proxy.url" : "");
   }
 
   private List<Throwable> causes() {

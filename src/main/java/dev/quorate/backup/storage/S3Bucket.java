@@ -20,4 +20,10 @@ public record S3Bucket(
     boolean pathStyle,
     Optional<Path> secretDir,
     Optional<String> kmsKeyId,
-    Optional<HttpProxy> proxy) {}
+    Optional<HttpProxy> proxy) {
+  ConnectionError.Route route(String host) {
+    var endpointFields = pathStyle ? "s3.endpoint" : "s3.endpoint, s3.forcePathStyle";
+    return new ConnectionError.Route(
+        "s3", host, endpoint.isEmpty() ? "s3.region" : endpointFields, proxy);
+  }
+}

@@ -26,9 +26,6 @@ import software.amazon.awssdk.services.s3.S3Configuration;
  * when a trusted CA or the login for the proxy changes.
  */
 final class S3Connection implements AutoCloseable {
-  /** These attempts take about a minute, which is enough for a storage service to restart. */
-  private static final int MAX_ATTEMPTS = 8;
-
   private final S3Bucket bucket;
   private final BackoffStrategy backoff;
   private final Duration socketTimeout;
@@ -93,7 +90,7 @@ final class S3Connection implements AutoCloseable {
                     .addExecutionInterceptor(new ErrorBodyInterceptor())
                     .retryStrategy(
                         AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                            .maxAttempts(MAX_ATTEMPTS)
+                            .maxAttempts(RequestLimits.MAX_ATTEMPTS)
                             .backoffStrategy(backoff)
                             .build()));
     bucket.endpoint().ifPresent(builder::endpointOverride);

@@ -71,7 +71,7 @@ record S3Credentials(
     return "the token service (AWS STS) gave no credentials for the IAM role: "
         + (e instanceof AwsServiceException response
             ? new S3Error(response, bucket).explainForTokenService()
-            : new ConnectionError(e, bucket, "the token service"));
+            : new ConnectionError(e, bucket.route("the token service")));
   }
 
   @Override

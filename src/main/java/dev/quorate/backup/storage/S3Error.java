@@ -1,9 +1,6 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.model.ProxySecretKey;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
@@ -16,21 +13,12 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 record S3Error(AwsServiceException exception, S3Bucket bucket) {
   private static final int MOVED_PERMANENTLY = 301;
   private static final int FORBIDDEN = 403;
-  private static final int PROXY_LOGIN_REQUIRED = 407;
   private static final int TOO_LARGE = 413;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
   private static final int INSUFFICIENT_STORAGE = 507;
 
-  /** Enough to get past the markup at the start of a proxy's error page. */
-  private static final int MAX_BODY_BYTES = 1 << 14;
-
-  private static final int MAX_EXCERPT_LENGTH = 200;
-
   private static final String REGION_REMEDY = "set s3.region to the region of the bucket";
-
-  private static final Pattern MARKUP =
-      Pattern.compile("(?is)<(title|style|script)\\b.*?</\\1\\s*>|<[^>]*>|[\\s\\p{Cntrl}]+");
 
   /**
    * Explains a response to a request for the bucket.
@@ -74,12 +62,7 @@ record S3Error(AwsServiceException exception, S3Bucket bucket) {
     if (bucket.proxy().isEmpty() || code().isPresent() || isStorageFull()) {
       return Optional.empty();
     }
-    return Optional.of(
-        exception.statusCode() == PROXY_LOGIN_REQUIRED
-            ? "put a login that the proxy accepts into %s and %s of %s"
-                .formatted(
-                    ProxySecretKey.USERNAME.key(), ProxySecretKey.PASSWORD.key(), HttpProxy.SECRET)
-            : "check in the proxy's log that it allows this request, and can reach its host and port");
+    return Optional.of(ErrorPages.proxyRemedy(exception.statusCode()));
   }
 
   private Optional<String> findRemedyForCode(String code, String permission) {
@@ -132,11 +115,7 @@ record S3Error(AwsServiceException exception, S3Bucket bucket) {
   private static String excerpt(AwsErrorDetails details) {
     var bytes =
         details.rawResponse() == null ? new byte[0] : details.rawResponse().asByteArrayUnsafe();
-    var body = new String(bytes, 0, Math.min(bytes.length, MAX_BODY_BYTES), StandardCharsets.UTF_8);
-    var text = MARKUP.matcher(body).replaceAll(" ").replaceAll(" +", " ").strip();
-    if (text.isEmpty()) {
-      return details.sdkHttpResponse().statusText().orElse("no reason given");
-    }
-    return text.length() <= MAX_EXCERPT_LENGTH ? text : text.substring(0, MAX_EXCERPT_LENGTH) + "…";
+    var text = ErrorPages.excerpt(bytes);
+    return text.isEmpty() ? details.sdkHttpResponse().statusText().orElse("no reason given") : text;
   }
 }

@@ -29,18 +29,6 @@ public final class S3Storage implements BackupStorageBackend {
   /** The size limit of a single PUT request. Cloudflare R2 accepts 5 MiB less than AWS. */
   private static final long MAX_OBJECT_BYTES = (5L << 30) - (5 << 20);
 
-  private static final BackoffStrategy DEFAULT_BACKOFF =
-      BackoffStrategy.exponentialDelayHalfJitter(Duration.ofSeconds(1), Duration.ofSeconds(20));
-
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  /** Some services respond only after a large file is written to all of their disks. */
-  private static final Duration LARGE_UPLOAD_TIMEOUT = Duration.ofMinutes(5);
-
-  private static final long LARGE_UPLOAD_BYTES = 4 << 20;
-
-  private static final long MIN_UPLOAD_BYTES_PER_SECOND = 256 << 10;
-
   private final S3Connection connection;
   private final S3Connection largeUploads;
   private final LongFunction<Duration> uploadTimeout;
@@ -72,7 +60,7 @@ public final class S3Storage implements BackupStorageBackend {
    * @param path the key prefix, without leading or trailing slashes
    */
   public S3Storage(S3Bucket bucket, String path) {
-    this(bucket, path, DEFAULT_BACKOFF);
+    this(bucket, path, RequestLimits.BACKOFF);
   }
 
   /**
@@ -81,7 +69,7 @@ public final class S3Storage implements BackupStorageBackend {
    * @param backoff the backoff between attempts
    */
   S3Storage(S3Bucket bucket, String path, BackoffStrategy backoff) {
-    this(bucket, path, backoff, S3Storage::uploadTimeout);
+    this(bucket, path, backoff, RequestLimits::uploadTimeout);
   }
 
   /**
@@ -91,21 +79,12 @@ public final class S3Storage implements BackupStorageBackend {
    */
   S3Storage(
       S3Bucket bucket, String path, BackoffStrategy backoff, LongFunction<Duration> uploadTimeout) {
-    this.connection = new S3Connection(bucket, backoff, TIMEOUT);
-    this.largeUploads = new S3Connection(bucket, backoff, LARGE_UPLOAD_TIMEOUT);
+    this.connection = new S3Connection(bucket, backoff, RequestLimits.TIMEOUT);
+    this.largeUploads = new S3Connection(bucket, backoff, RequestLimits.LARGE_UPLOAD_TIMEOUT);
     this.uploadTimeout = uploadTimeout;
     this.bucket = bucket.name();
     this.prefix = path + "/";
     this.location = bucket;
-  }
-
-  /**
-   * The socket timeout applies only to reads. Without this limit, a server that stops reading would
-   * block the upload indefinitely.
-   */
-  static Duration uploadTimeout(long bytes) {
-    var response = bytes < LARGE_UPLOAD_BYTES ? TIMEOUT : LARGE_UPLOAD_TIMEOUT;
-    return response.plusSeconds(Math.ceilDiv(bytes, MIN_UPLOAD_BYTES_PER_SECOND));
   }
 
   /** Sends Content-MD5, which buckets with Object Lock require. */
@@ -126,7 +105,7 @@ public final class S3Storage implements BackupStorageBackend {
     request.overrideConfiguration(
         settings -> settings.apiCallAttemptTimeout(uploadTimeout.apply(bytes)));
     execute(
-        bytes < LARGE_UPLOAD_BYTES ? Operation.WRITE : Operation.WRITE_LARGE,
+        bytes < RequestLimits.LARGE_UPLOAD_BYTES ? Operation.WRITE : Operation.WRITE_LARGE,
         name,
         client -> client.putObject(request.build(), RequestBody.fromFile(file)));
   }
@@ -224,7 +203,7 @@ public final class S3Storage implements BackupStorageBackend {
           ? new StorageFullException(message, e)
           : new IOException(message, e);
     } catch (SdkException | UncheckedIOException e) {
-      throw new IOException(place + new ConnectionError(e, location, host(client)), e);
+      throw new IOException(place + new ConnectionError(e, location.route(host(client))), e);
     }
   }
 

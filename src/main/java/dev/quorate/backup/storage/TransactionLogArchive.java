@@ -262,11 +262,11 @@ public record TransactionLogArchive(
   }
 
   /** Deletes the segments that end at or before the zxid. */
-  public void deleteBefore(long zxid) throws IOException {
+  public void deleteBefore(long zxid, ImmutableFiles immutable) throws IOException {
     var segments = listSegments();
     for (var segment : segments) {
       if (Long.compareUnsigned(effectiveLastZxid(segment, segments), zxid) <= 0) {
-        storage.delete(segment.name());
+        immutable.deleteUnlessImmutable(storage, segment.name());
       }
     }
   }

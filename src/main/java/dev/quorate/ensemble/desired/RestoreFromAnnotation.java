@@ -57,6 +57,7 @@ public final class RestoreFromAnnotation {
         switch (storage.type()) {
           case BackupStorageType.Pvc pvc -> List.of(pvc.name(), "", "");
           case BackupStorageType.S3 s3 -> List.of("", s3.name(), s3.endpoint().orElse(""));
+          case BackupStorageType.Cloud cloud -> List.of("", cloud.id().name(), cloud.endpoint());
         });
     parts.add(restoreSource.backup().orElse(""));
     parts.add(restoreSource.until().map(Instant::toString).orElse(""));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.quorate.model.BackupStorageType;
+import dev.quorate.model.CloudVendor;
 
 /**
  * The location of the backup storage as seen from inside a backup or restore pod. It is part of the
@@ -13,7 +14,8 @@ import dev.quorate.model.BackupStorageType;
 @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
 @JsonSubTypes({
   @JsonSubTypes.Type(StorageLocation.OnPvc.class),
-  @JsonSubTypes.Type(StorageLocation.InS3.class)
+  @JsonSubTypes.Type(StorageLocation.InS3.class),
+  @JsonSubTypes.Type(StorageLocation.InCloud.class)
 })
 public sealed interface StorageLocation {
   /** Returns the directory within the PVC or bucket that contains this ensemble's backups. */
@@ -41,6 +43,18 @@ public sealed interface StorageLocation {
         bucket.secret().map(_ -> secretMountPath).orElse(null),
         bucket.kmsKeyId().orElse(null),
         bucket.proxy().map(proxy -> Proxy.of(proxy, proxyMountPath)).orElse(null));
+  }
+
+  /** Like {@link #inS3}, for Azure and Google Cloud. */
+  static InCloud inCloud(
+      String path, BackupStorageType.Cloud cloud, String secretMountPath, String proxyMountPath) {
+    return new InCloud(
+        path,
+        cloud.vendor(),
+        cloud.name(),
+        cloud.endpoint(),
+        cloud.secret().map(_ -> secretMountPath).orElse(null),
+        cloud.proxy().map(proxy -> Proxy.of(proxy, proxyMountPath)).orElse(null));
   }
 
   /**
@@ -86,5 +100,16 @@ public sealed interface StorageLocation {
       String secret,
       String kmsKeyId,
       Proxy proxy)
+      implements StorageLocation {}
+
+  /**
+   * A name prefix in an Azure container or a Google Cloud Storage bucket.
+   *
+   * @param name the bucket, or {@code account/container}
+   * @param secret the mount path of the Secret with the credentials; null for workload identity
+   * @param proxy null for direct connections
+   */
+  record InCloud(
+      String path, CloudVendor vendor, String name, String endpoint, String secret, Proxy proxy)
       implements StorageLocation {}
 }

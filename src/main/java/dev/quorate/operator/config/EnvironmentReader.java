@@ -66,6 +66,7 @@ final class EnvironmentReader {
             isEnabled(Setting.LASTING_POD_NAMES),
             isEnabled(Setting.PRAVEGA_API),
             images(),
+            storageTokenHosts(),
             loop(),
             new OperatorConfig.DiagnosisConfig(
                 duration(Setting.DIAGNOSIS_INTERVAL, Duration.ofSeconds(1), Duration.ofMinutes(5)),
@@ -111,6 +112,21 @@ final class EnvironmentReader {
         matching(Setting.IMAGE_REPOSITORY, REPOSITORY),
         pairs(Setting.IMAGES, VERSION_AND_IMAGE, "in the form version=image"),
         optional(Setting.BACKUP_IMAGE, IMAGE).orElse(""));
+  }
+
+  private Set<String> storageTokenHosts() {
+    var hosts =
+        Stream.of(value(Setting.STORAGE_TOKEN_HOSTS).toLowerCase(Locale.ROOT).split(",", -1))
+            .map(String::strip)
+            .filter(host -> !host.isEmpty())
+            .toList();
+    hosts.stream()
+        .filter(host -> !DOMAIN.matcher(host).matches())
+        .forEach(host ->
+            reject(
+                Setting.STORAGE_TOKEN_HOSTS,
+                "'" + host + "' is not a host name without a scheme, port or wildcard"));
+    return Set.copyOf(hosts);
   }
 
   private boolean isEnabled(Setting setting) {

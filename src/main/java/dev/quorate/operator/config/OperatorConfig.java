@@ -19,6 +19,8 @@ import java.util.TreeMap;
  *     their Services
  * @param servesPravegaApi whether the operator also reconciles pravega's ZookeeperCluster
  * @param images the default images, for resources that specify none
+ * @param storageTokenHosts the hosts besides the vendors' that may get the token of a workload
+ *     identity
  * @param probeTimeout how long one ZooKeeper server may take to respond
  * @param apiTimeout how long the Kubernetes API may take to respond to one request
  * @param notifications the webhook that receives events in addition to Kubernetes
@@ -29,6 +31,7 @@ public record OperatorConfig(
     boolean stablePodAddresses,
     boolean servesPravegaApi,
     Images images,
+    Set<String> storageTokenHosts,
     Loop loop,
     DiagnosisConfig diagnosis,
     Duration probeTimeout,
@@ -50,6 +53,7 @@ public record OperatorConfig(
         stablePodAddresses,
         servesPravegaApi,
         images,
+        storageTokenHosts,
         loop,
         diagnosis,
         probeTimeout,

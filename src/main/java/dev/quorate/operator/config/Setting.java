@@ -43,6 +43,10 @@ enum Setting {
       "",
       "an image reference",
       "Image of the backup and restore pods. If empty, they use the operator's image."),
+  STORAGE_TOKEN_HOSTS(
+      "",
+      "comma-separated host names",
+      "Hosts that may be the endpoint of an Azure or Google backup storage with workload identity, besides the vendors' own. They receive its access token."),
   WORKERS(
       "10",
       "an integer from 1 to 200",

@@ -50,6 +50,10 @@ public final class LogSetup {
   private static final String WEB_SOCKET_LOGGER =
       "io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl";
 
+  /** These loggers repeat each error of a backup storage, with the whole response. */
+  private static final List<String> AZURE_LOGGERS =
+      List.of("com.azure", "com.microsoft", "reactor");
+
   private LogSetup() {}
 
   public static void apply(Log settings) {
@@ -69,6 +73,7 @@ public final class LogSetup {
     ERROR_ONLY_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     OBSERVER_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     CURATOR_SESSION_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+    AZURE_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.OFF));
     context.getLogger(WEB_SOCKET_LOGGER).setLevel(Level.ERROR);
     context.getLogger(ZOOKEEPER_CLIENT_LOGGER).setLevel(Level.OFF);
     context.getLogger(OPERATOR_LOGGER).setLevel(Level.valueOf(settings.level().name()));

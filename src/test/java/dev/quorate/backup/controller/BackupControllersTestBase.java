@@ -66,6 +66,7 @@ abstract class BackupControllersTestBase {
                   _ -> {}),
               "quorate",
               new FakeImageProvider(),
+              Set.of(),
               () -> true,
               cached -> uploadRequests.add(cached.ensemble().names().cluster()),
               _ -> podLog,

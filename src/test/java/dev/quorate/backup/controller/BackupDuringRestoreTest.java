@@ -77,6 +77,7 @@ class BackupDuringRestoreTest {
                     _ -> {}),
                 "quorate",
                 () -> new JobImage("quorate:1", List.of()),
+                Set.of(),
                 () -> false,
                 _ -> {},
                 _ -> List.of(),

@@ -53,6 +53,7 @@ class CrossNamespaceBackupTest {
                   _ -> {}),
               "quorate",
               () -> new JobImage("quorate:1", List.of()),
+              Set.of(),
               () -> false,
               _ -> {},
               _ -> List.of(),

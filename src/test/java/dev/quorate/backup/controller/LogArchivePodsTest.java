@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -239,7 +240,7 @@ class LogArchivePodsTest {
   void invalidIdentityIsRejected(String fields, String message) {
     var storage = schedule("claimName: backups, " + fields).getSpec().storage();
 
-    assertThat(BackupSpecValidator.validate(null, storage).orElseThrow().message())
+    assertThat(new BackupSpecValidator(Set.of()).validate(null, storage).orElseThrow().message())
         .contains(message);
   }
 

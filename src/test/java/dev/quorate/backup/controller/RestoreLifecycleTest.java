@@ -74,6 +74,7 @@ class RestoreLifecycleTest {
                     _ -> {}),
                 "quorate",
                 () -> new JobImage("quorate:1", List.of()),
+                Set.of(),
                 () -> false,
                 _ -> {},
                 _ -> List.of(),

@@ -7,6 +7,7 @@ import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.ImmutableFileException;
 import dev.quorate.backup.storage.StorageFullException;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TestBackups;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +125,93 @@ class BackupPrunerTest {
 
     assertThat(removed.removed()).containsExactly("monday");
     assertThat(removed.failure()).contains("tuesday");
+  }
+
+  /** A storage that refuses to delete the files whose names contain a match. */
+  private BackupRepository withImmutableFiles(String regex) {
+    var store = repository().storage();
+    var immutable = Pattern.compile(regex);
+    var storage =
+        new BackupStorageBackend() {
+          @Override
+          public void put(String name, Path file) throws IOException {
+            store.put(name, file);
+          }
+
+          @Override
+          public boolean get(String name, Path target) throws IOException {
+            return store.get(name, target);
+          }
+
+          @Override
+          public List<String> list() throws IOException {
+            return store.list();
+          }
+
+          @Override
+          public List<String> list(Duration minAge) throws IOException {
+            return store.list().stream().sorted().toList();
+          }
+
+          @Override
+          public void delete(String name) throws IOException {
+            if (immutable.matcher(name).find()) {
+              throw new ImmutableFileException(name + " is immutable");
+            }
+            store.delete(name);
+          }
+        };
+    return new BackupRepository(storage, Optional.empty(), folder);
+  }
+
+  /** There are more immutable backups than one run may delete. */
+  @Test
+  void immutableFilesDoNotStopThePruningOfOthers() throws IOException {
+    for (int i = 0; i < 31; i++) {
+      saveBackup("held-" + i, 100 - i, 10, "nightly", null);
+    }
+    saveBackup("data-held", 3, 20, "nightly", null);
+    saveBackup("free", 2, 40, "nightly", null);
+    var newest = saveBackup("today", 0, 80, "nightly", null);
+    var emptyDirectory = Files.createDirectory(folder.resolve("nothing"));
+    for (long after = 20; after < 100; after += 20) {
+      log().upload(after, after + 20, NOW, emptyDirectory);
+    }
+    var repository = withImmutableFiles("^held-|^data-held.*gz|^uid\\.0+14\\.");
+
+    var result = new BackupPruner(repository, new BackupRetention(1, 0, NOW)).prune(newest);
+
+    assertThat(result.removed()).containsExactly("data-held", "free");
+    assertThat(result.failure()).contains("held-0.uid.json is immutable", "32 other");
+    assertThat(log().listSegments())
+        .extracting(TransactionLogArchive.Segment::afterZxid)
+        .containsExactly(20L, 80L);
+  }
+
+  @Test
+  void oneRunDeletesTheThirtyOldestBackups() throws IOException {
+    for (int i = 0; i < 32; i++) {
+      saveBackup("day-" + i, 100 - i, 10, "nightly", null);
+    }
+
+    new BackupPruner(repository(), new BackupRetention(1, 0, NOW))
+        .prune(saveBackup("today", 0, 80, "nightly", null));
+
+    assertThat(repository().list())
+        .extracting(StoredBackup::name)
+        .containsExactlyInAnyOrder("day-30", "day-31", "today");
+  }
+
+  @Test
+  void immutableLeftoverDoesNotKeepOtherLeftovers() throws IOException {
+    var repository = withImmutableFiles("^a\\.");
+    for (var name : List.of("a", "b")) {
+      repository.upload(name, folder.resolve("data"), manifest(name, 1, 10, "nightly", null));
+    }
+
+    repository.deleteUnfinished(uid);
+
+    assertThat(repository.storage().list()).containsExactly("a.uid.snapshot.gz");
   }
 
   /** A storage with space for two backups. */

@@ -53,9 +53,9 @@ class ProxyIT {
 
   @AutoClose private S3TestServer plainS3;
   @AutoClose private S3TestServer tlsS3;
-  @AutoClose private StubS3Server recordingS3;
-  @AutoClose private StubS3Server tokenService;
-  @AutoClose private StubS3Server forbidden;
+  @AutoClose private StubHttpServer recordingS3;
+  @AutoClose private StubHttpServer tokenService;
+  @AutoClose private StubHttpServer forbidden;
   @AutoClose private Squid squid;
   private Path folder;
   private Path s3Secret;
@@ -69,9 +69,9 @@ class ProxyIT {
     tlsS3 = S3TestServer.start(S3TestServer.Vendor.VERSITY, newFolder(), certificate);
     plainS3.bucketFolder(BUCKET);
     tlsS3.bucketFolder(BUCKET);
-    recordingS3 = StubS3Server.start(certificate);
-    tokenService = StubS3Server.start(certificate);
-    forbidden = StubS3Server.start(certificate);
+    recordingS3 = StubHttpServer.start(certificate);
+    tokenService = StubHttpServer.start(certificate);
+    forbidden = StubHttpServer.start(certificate);
     squid =
         new Squid(
             squidFolder,
@@ -216,7 +216,7 @@ class ProxyIT {
   /** The proxy would deny the agent's port. */
   @Test
   void podIdentityAgentIsReachedDirectly() throws IOException {
-    try (var agent = StubS3Server.start()) {
+    try (var agent = StubHttpServer.start()) {
       agent.respondByDefault(200, S3IamRoleTest.POD_IDENTITY_RESPONSE);
 
       assertThat(searchWithRole(S3IamRoleTest.podIdentity(agent.address(), newFolder())))

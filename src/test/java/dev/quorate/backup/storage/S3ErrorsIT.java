@@ -147,7 +147,7 @@ class S3ErrorsIT {
             ExternalCa.KeyFormat.PKCS8,
             Instant.now().minus(Duration.ofDays(100)),
             KeyPurposeId.id_kp_serverAuth);
-    try (var server = StubS3Server.start(expired)) {
+    try (var server = StubHttpServer.start(expired)) {
       assertFails(server.address().toString(), secret, "has expired", "renew it");
     }
   }

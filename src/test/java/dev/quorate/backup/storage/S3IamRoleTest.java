@@ -44,7 +44,7 @@ class S3IamRoleTest {
 
   @Test
   void webIdentityRoleOfTheServiceAccountIsUsed() throws IOException {
-    try (var issuer = StubS3Server.start()) {
+    try (var issuer = StubHttpServer.start()) {
       issuer.respondByDefault(200, WEB_IDENTITY_RESPONSE);
       assertUsesRoleCredentials(webIdentity(issuer.address().toString(), folder));
     }
@@ -52,7 +52,7 @@ class S3IamRoleTest {
 
   @Test
   void podIdentityRoleOfTheServiceAccountIsUsed() throws IOException {
-    try (var issuer = StubS3Server.start()) {
+    try (var issuer = StubHttpServer.start()) {
       issuer.respondByDefault(200, POD_IDENTITY_RESPONSE);
       assertUsesRoleCredentials(podIdentity(issuer.address(), folder));
     }
@@ -89,7 +89,7 @@ class S3IamRoleTest {
    * of the credentials is therefore a separate server that always gives the same response.
    */
   private void assertUsesRoleCredentials(Map<String, String> injected) throws IOException {
-    try (var s3 = StubS3Server.start()) {
+    try (var s3 = StubHttpServer.start()) {
       assertThat(searchForBackup(s3, injected))
           .content()
           .contains(
@@ -99,7 +99,7 @@ class S3IamRoleTest {
   }
 
   /** Returns the output file of the backup program. */
-  private Path searchForBackup(StubS3Server s3, Map<String, String> injected) throws IOException {
+  private Path searchForBackup(StubHttpServer s3, Map<String, String> injected) throws IOException {
     var location =
         new StorageLocation.InS3(
             "team/zk",

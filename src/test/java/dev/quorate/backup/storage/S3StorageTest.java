@@ -47,11 +47,11 @@ class S3StorageTest {
   @TempDir Path secret;
   @TempDir Path folder;
   private Path file;
-  @AutoClose private StubS3Server server;
+  @AutoClose private StubHttpServer server;
 
   @BeforeEach
   void start() throws IOException {
-    server = StubS3Server.start();
+    server = StubHttpServer.start();
     file = Files.writeString(folder.resolve("file"), "data");
     writeSecretKey(S3SecretKey.ACCESS_KEY_ID, "backup");
     writeSecretKey(S3SecretKey.SECRET_ACCESS_KEY, "not-a-secret\n");
@@ -72,7 +72,7 @@ class S3StorageTest {
         Optional.empty());
   }
 
-  private S3Storage store(StubS3Server server) {
+  private S3Storage store(StubHttpServer server) {
     return store(server.address());
   }
 
@@ -148,8 +148,8 @@ class S3StorageTest {
 
   @Test
   void uploadTimeoutGrowsWithTheFile() {
-    assertThat(S3Storage.uploadTimeout(1 << 20)).hasSeconds(34);
-    assertThat(S3Storage.uploadTimeout(75 << 20)).hasMinutes(10);
+    assertThat(RequestLimits.uploadTimeout(1 << 20)).hasSeconds(34);
+    assertThat(RequestLimits.uploadTimeout(75 << 20)).hasMinutes(10);
   }
 
   /** Google Cloud Storage answers like this, where AWS reports success. */
@@ -323,7 +323,7 @@ class S3StorageTest {
   @Test
   void privateCaIsTrustedOnceItIsInTheSecret() throws Exception {
     var certificate = new ExternalCa("EC").issueSecret(new TreeSet<>(List.of("localhost")));
-    try (var tlsServer = StubS3Server.start(certificate);
+    try (var tlsServer = StubHttpServer.start(certificate);
         var store = store(tlsServer)) {
       writeSecretKey(S3SecretKey.CA_CERTIFICATE, "\n");
       assertThatThrownBy(() -> store.put("one.json", file))
@@ -424,7 +424,9 @@ class S3StorageTest {
     var endpoint = URI.create("https://oss.example.com");
     try (var connection =
         new S3Connection(
-            bucket(endpoint, pathStyle), BackoffStrategy.retryImmediately(), S3Storage.TIMEOUT)) {
+            bucket(endpoint, pathStyle),
+            BackoffStrategy.retryImmediately(),
+            RequestLimits.TIMEOUT)) {
       return connection
           .client()
           .utilities()

@@ -11,6 +11,7 @@ import dev.quorate.backup.job.StorageDamage;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.ImmutableFiles;
 import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.RestoreSource;
@@ -458,7 +459,7 @@ class SubtreeJobIT {
             repository, "newest", Files.writeString(zk.work().resolve("data"), "x"), manifest);
 
     var result = zk.restore("/fallback", until, false);
-    repository.delete(corrupt);
+    repository.delete(corrupt, new ImmutableFiles());
 
     assertThat(result.message())
         .contains("newest.uid.snapshot.gz in the backup storage is corrupt");

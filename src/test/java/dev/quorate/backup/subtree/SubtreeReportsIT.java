@@ -3,6 +3,7 @@ package dev.quorate.backup.subtree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.ImmutableFiles;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.SubtreeTask;
@@ -62,7 +63,7 @@ class SubtreeReportsIT {
   void changeReportSkipsABackupThatNoArchiveContinues() throws Exception {
     zk.stopArchiver();
     new TransactionLogArchive(new DirectoryStorage(zk.store), "uid", Optional.empty(), zk.work())
-        .deleteBefore(TransactionLogArchive.MAX_ZXID);
+        .deleteBefore(TransactionLogArchive.MAX_ZXID, new ImmutableFiles());
     // After more than 500 missed transactions, the archive needs a new base backup.
     IntStream.range(0, 600)
         .forEach(_ -> zk.client.setData("/", null, -1, (_, _, _, _) -> {}, null));

@@ -45,6 +45,8 @@ class NamespaceReferenceTest {
           Map.entry("ZookeeperUserSpec.login", "can be chosen only in the ensemble's namespace"),
           Map.entry("ZookeeperUserSpec.whenDeleted", "is no reference"),
           Map.entry("ProxySpec.secretName", "the kubelet resolves it beside the pod"),
+          Map.entry("AzureSpec.secretName", "the kubelet resolves it beside the pod"),
+          Map.entry("GcsSpec.secretName", "the kubelet resolves it beside the pod"),
           Map.entry("S3Spec.secretName", "the kubelet resolves it beside the pod"),
           Map.entry("ZookeeperClusterSpec.applications", "contains the list that the rule reads"),
           Map.entry("ZookeeperClusterSpec.networkPolicy", "is written by the ensemble's owner"),

@@ -7,6 +7,7 @@ import dev.quorate.model.JobImage;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OperatorDefaultsTest {
@@ -19,6 +20,7 @@ class OperatorDefaultsTest {
           "1",
           "ns",
           JobImage.UNKNOWN,
+          Set.of(),
           Optional.empty());
 
   @Test

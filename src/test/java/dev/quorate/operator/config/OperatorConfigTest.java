@@ -34,6 +34,7 @@ class OperatorConfigTest {
                     false,
                     false,
                     new OperatorConfig.Images("docker.io/library/zookeeper", new TreeMap<>(), ""),
+                    Set.of(),
                     new OperatorConfig.Loop(10, 3, Duration.ofSeconds(10), Duration.ofSeconds(10)),
                     new OperatorConfig.DiagnosisConfig(
                         Duration.ofSeconds(15), Thresholds.defaults(), true, "docs/runbooks"),
@@ -61,6 +62,7 @@ class OperatorConfigTest {
           Map.entry("QUORATE_PRAVEGA_API", "true"),
           Map.entry("QUORATE_METRICS_CLUSTER_LABEL", "false"),
           Map.entry("QUORATE_IMAGE_REPOSITORY", "registry.example.com:5000/zookeeper"),
+          Map.entry("QUORATE_STORAGE_TOKEN_HOSTS", "Blob.example.com, gcs.example.com,"),
           Map.entry("QUORATE_BACKUP_IMAGE", "mirror/quorate:1"),
           Map.entry("QUORATE_IMAGES", "3.9.5=mirror/zk@sha256:1, 3.8.6=mirror/zk:old"),
           Map.entry("QUORATE_WORKERS", "3"),
@@ -99,6 +101,7 @@ class OperatorConfigTest {
                     "registry.example.com:5000/zookeeper",
                     new TreeMap<>(Map.of("3.9.5", "mirror/zk@sha256:1", "3.8.6", "mirror/zk:old")),
                     "mirror/quorate:1"),
+                Set.of("blob.example.com", "gcs.example.com"),
                 new OperatorConfig.Loop(3, 7, Duration.ofMinutes(1), Duration.ZERO),
                 new OperatorConfig.DiagnosisConfig(
                     Duration.ofSeconds(20),
@@ -162,6 +165,7 @@ class OperatorConfigTest {
           QUORATE_WORKERS,              ten,          the value is not allowed
           QUORATE_WORKERS,              99999999999,  the value is not allowed
           QUORATE_CONCURRENT_CHANGES,   0,            Allowed: an integer from 1 to 1000. Default: 3.
+          QUORATE_STORAGE_TOKEN_HOSTS,  https://blob, without a scheme
           QUORATE_RESYNC,               10,           Allowed: a duration from 1s to 5m. Default: 10s.
           QUORATE_DIAGNOSIS_THRESHOLDS, SlowLogDisk,  'SlowLogDisk' is not in the form rule=number
           QUORATE_DIAGNOSIS_THRESHOLDS, SlowDisk=5,   no diagnostic rule has this name

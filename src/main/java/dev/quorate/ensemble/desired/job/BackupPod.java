@@ -218,6 +218,7 @@ public final class BackupPod {
     return new ContainerBuilder(BackupProgram.container(program.image(), program.task()))
         .withName(ResourceKeys.BACKUP_CONTAINER)
         .withEnv(environment(ensemble, topology, parameters))
+        .withEnvFrom(BackupStorageAccess.requiredSecrets(parameters.storage()))
         .withResources(ensemble.pod().resources())
         .withVolumeMounts(mounts)
         .build();

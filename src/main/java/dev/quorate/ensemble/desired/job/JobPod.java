@@ -33,6 +33,7 @@ final class JobPod {
     return new ContainerBuilder(BackupProgram.container(image, command))
         .withName(ResourceKeys.BACKUP_CONTAINER)
         .withEnv(BackupStorageAccess.environment(task, storage))
+        .withEnvFrom(BackupStorageAccess.requiredSecrets(storage))
         .withVolumeMounts(BackupStorageAccess.mounts(storage))
         .addToVolumeMounts(MemberMount.TMP.toVolumeMount());
   }

@@ -8,6 +8,8 @@ import dev.quorate.model.S3SecretKey;
 import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.model.job.TaskJson;
+import io.fabric8.kubernetes.api.model.EnvFromSource;
+import io.fabric8.kubernetes.api.model.EnvFromSourceBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the volumes, mounts and environment variables that give a container access to the backup
- * storage (a PVC or S3) and to the encryption key.
+ * storage (a PVC or object storage) and to the encryption key.
  */
 public final class BackupStorageAccess {
   private static final String VOLUME = "quorate-backups";
@@ -54,14 +56,34 @@ public final class BackupStorageAccess {
       case BackupStorageType.Pvc _ -> StorageLocation.onPvc(storage.path(), MOUNT_PATH);
       case BackupStorageType.S3 s3 ->
           StorageLocation.inS3(storage.path(), s3, SECRET_MOUNT_PATH, PROXY_MOUNT_PATH);
+      case BackupStorageType.Cloud cloud ->
+          StorageLocation.inCloud(storage.path(), cloud, SECRET_MOUNT_PATH, PROXY_MOUNT_PATH);
     };
+  }
+
+  /**
+   * Returns the Secret of an Azure or Google storage as a source of variables. The program ignores
+   * them, but the pod then waits for a missing Secret and names it, whichever entries it needs.
+   */
+  public static List<EnvFromSource> requiredSecrets(BackupStorage storage) {
+    return storage.type() instanceof BackupStorageType.Cloud cloud
+        ? cloud.secret().map(BackupStorageAccess::withUnusedPrefix).stream().toList()
+        : List.of();
+  }
+
+  private static EnvFromSource withUnusedPrefix(String secret) {
+    return new EnvFromSourceBuilder()
+        .withPrefix("QUORATE_STORAGE_")
+        .withNewSecretRef(secret, null)
+        .build();
   }
 
   /** Returns the variables with the task and with the values from Secrets. */
   public static List<EnvVar> environment(Record task, BackupStorage storage) {
     var env = new ArrayList<EnvVar>();
     env.add(envVar(BackupEnvVar.TASK, TaskJson.write(task)));
-    s3SecretName(storage)
+    secretName(storage)
+        .filter(_ -> storage.type() instanceof BackupStorageType.S3)
         .ifPresent(secret ->
             REQUIRED_S3_KEYS.forEach(key -> env.add(secretEnvVar(key.key(), secret, key.key()))));
     storage
@@ -85,10 +107,11 @@ public final class BackupStorageAccess {
         .build();
   }
 
-  private static Optional<String> s3SecretName(BackupStorage storage) {
+  private static Optional<String> secretName(BackupStorage storage) {
     return switch (storage.type()) {
       case BackupStorageType.Pvc _ -> Optional.empty();
       case BackupStorageType.S3 s3 -> s3.secret();
+      case BackupStorageType.Cloud cloud -> cloud.secret();
     };
   }
 
@@ -96,13 +119,14 @@ public final class BackupStorageAccess {
     return switch (storage.type()) {
       case BackupStorageType.Pvc _ -> Optional.empty();
       case BackupStorageType.S3 s3 -> s3.proxy().flatMap(BackupStorageType.Proxy::secret);
+      case BackupStorageType.Cloud cloud -> cloud.proxy().flatMap(BackupStorageType.Proxy::secret);
     };
   }
 
   public static List<VolumeMount> mounts(BackupStorage storage) {
     var pvc = storage.pvcName().map(_ -> PodParts.mount(VOLUME, MOUNT_PATH));
     var secret =
-        s3SecretName(storage).map(_ -> PodParts.readOnlyMount(SECRET_VOLUME, SECRET_MOUNT_PATH));
+        secretName(storage).map(_ -> PodParts.readOnlyMount(SECRET_VOLUME, SECRET_MOUNT_PATH));
     var proxy =
         proxySecretName(storage).map(_ -> PodParts.readOnlyMount(PROXY_VOLUME, PROXY_MOUNT_PATH));
     return Stream.of(pvc, secret, proxy).flatMap(Optional::stream).toList();
@@ -117,7 +141,7 @@ public final class BackupStorageAccess {
                     .withName(VOLUME)
                     .withNewPersistentVolumeClaim(name, null)
                     .build());
-    var secret = s3SecretName(storage).map(BackupStorageAccess::s3SecretVolume);
+    var secret = secretName(storage).map(name -> secretVolume(name, storage.type()));
     var proxy = proxySecretName(storage).map(BackupStorageAccess::proxySecretVolume);
     return Stream.of(pvc, secret, proxy).flatMap(Optional::stream).toList();
   }
@@ -138,8 +162,11 @@ public final class BackupStorageAccess {
    * The volume is optional, because a missing environment variable gives a clearer error than a
    * missing volume.
    */
-  private static Volume s3SecretVolume(String secret) {
-    var keys = Stream.of(S3SecretKey.values()).map(S3SecretKey::key).toList();
+  private static Volume secretVolume(String secret, BackupStorageType type) {
+    var keys =
+        type instanceof BackupStorageType.Cloud cloud
+            ? cloud.vendor().secretKeys()
+            : Stream.of(S3SecretKey.values()).map(S3SecretKey::key).toList();
     return PodParts.optionalSecretVolume(SECRET_VOLUME, secret, keys);
   }
 

@@ -4,6 +4,7 @@ import dev.quorate.model.JobImage;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The installation-wide defaults for values that a {@code ZookeeperCluster} spec does not set.
@@ -15,6 +16,8 @@ import java.util.Optional;
  * @param cpu the default CPU request of a member, as a quantity
  * @param namespace the namespace that the operator runs in
  * @param backupImage the image that takes and restores backups
+ * @param storageTokenHosts the hosts besides the vendors' that may get the token of a workload
+ *     identity
  * @param assignedUsers whether the Kubernetes cluster assigns Unix UIDs to pods, as OpenShift does;
  *     empty while unknown
  */
@@ -26,6 +29,7 @@ public record OperatorDefaults(
     String cpu,
     String namespace,
     JobImage backupImage,
+    Set<String> storageTokenHosts,
     Optional<Boolean> assignedUsers) {
 
   public OperatorDefaults {
@@ -42,12 +46,21 @@ public record OperatorDefaults(
         "200m",
         "quorate-system",
         JobImage.UNKNOWN,
+        Set.of(),
         Optional.empty());
   }
 
   public OperatorDefaults withBackupImage(JobImage image) {
     return new OperatorDefaults(
-        imageRepository, images, clusterDomain, memory, cpu, namespace, image, assignedUsers);
+        imageRepository,
+        images,
+        clusterDomain,
+        memory,
+        cpu,
+        namespace,
+        image,
+        storageTokenHosts,
+        assignedUsers);
   }
 
   /** Returns a copy that specifies whether the Kubernetes cluster assigns user IDs to pods. */
@@ -60,6 +73,7 @@ public record OperatorDefaults(
         cpu,
         namespace,
         backupImage,
+        storageTokenHosts,
         Optional.of(assigned));
   }
 

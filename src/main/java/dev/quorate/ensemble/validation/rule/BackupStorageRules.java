@@ -12,17 +12,25 @@ import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Validates the storage section that backups, backup schedules and {@code spec.restoreFrom} share,
  * and converts it to {@link BackupStorage}.
  */
 public final class BackupStorageRules {
+  static final String RESTORE_STORAGE = "spec.restoreFrom.storage";
+
   private static final Pattern OBJECT_NAME =
       Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*");
+
+  /** Azure's webhook gives a token only to pods with this label. */
+  private static final String AZURE_IDENTITY_LABEL = "azure.workload.identity/use";
 
   private BackupStorageRules() {}
 
@@ -36,6 +44,8 @@ public final class BackupStorageRules {
       return;
     }
     checkRestoreStorage(restore.storage(), report);
+    checkTokenRecipient(
+        RESTORE_STORAGE, restore.storage(), input.defaults().storageTokenHosts(), report);
     checkTargetTime(restore.until(), report);
     checkObjectName("spec.restoreFrom.backup", restore.backup(), report);
     if (!input.defaults().backupImage().isKnown()) {
@@ -49,11 +59,11 @@ public final class BackupStorageRules {
 
   /** The member that loads the backup would keep the permissions of a different ServiceAccount. */
   static void checkRestoreStorage(BackupStorageSpec spec, ValidationReport report) {
-    check("spec.restoreFrom.storage", spec, report);
+    check(RESTORE_STORAGE, spec, report);
     if (spec != null && spec.pod() != null && spec.pod().serviceAccountName() != null) {
       report.warn(
           "spec.restoreFrom.storage.pod.serviceAccountName",
-          "is ignored, because a member loads the backup; give the members' ServiceAccount read access to the storage, or set s3.secretName");
+          "is ignored, because a member loads the backup; give the members' ServiceAccount read access to the storage, or set secretName in s3, azure or gcs");
     }
     if (spec != null
         && !toIdentity(spec.pod()).placement().equals(BackupStorage.Placement.INHERITED)) {
@@ -85,11 +95,11 @@ public final class BackupStorageRules {
    * @param field the path of the section in the spec
    */
   public static void check(String field, BackupStorageSpec spec, ValidationReport report) {
-    if (spec == null || (spec.s3() == null) == (spec.claimName() == null)) {
+    if (spec == null || countLocations(spec) != 1) {
       report.reject(
           field,
           "must specify exactly one backup location",
-          "set either s3 (a bucket) or claimName (a PVC)");
+          "set one of s3, azure, gcs and claimName (a PVC)");
       return;
     }
     checkObjectName(field + ".claimName", spec.claimName(), report);
@@ -103,6 +113,12 @@ public final class BackupStorageRules {
     if (spec.s3() != null) {
       S3Rules.check(field + ".s3", spec.s3(), report);
     }
+    if (spec.azure() != null) {
+      CloudStorageRules.check(field + ".azure", spec.azure(), report);
+    }
+    if (spec.gcs() != null) {
+      CloudStorageRules.check(field + ".gcs", spec.gcs(), report);
+    }
     if (spec.pod() != null) {
       stripped(spec.pod().serviceAccountName())
           .ifPresent(name -> checkObjectName(field + ".pod.serviceAccountName", name, report));
@@ -114,6 +130,31 @@ public final class BackupStorageRules {
       PodRules.checkTolerationEffects(
           field + ".pod", SpecValues.orDefault(spec.pod().tolerations(), List.of()), report);
     }
+  }
+
+  /**
+   * Checks that the token of a workload identity goes only to the cloud's vendor.
+   *
+   * @param allowedHosts the other hosts that may get it
+   */
+  public static void checkTokenRecipient(
+      String field, BackupStorageSpec spec, Set<String> allowedHosts, ValidationReport report) {
+    if (isWellFormed(spec) && toType(spec) instanceof BackupStorageType.Cloud cloud) {
+      CloudStorageRules.checkTokenRecipient(field, cloud, allowedHosts, report);
+    }
+  }
+
+  /** Whether the section can be {@linkplain #toBackupStorage converted}. */
+  public static boolean isWellFormed(BackupStorageSpec spec) {
+    var report = new ValidationReport();
+    check("storage", spec, report);
+    return !report.hasViolations();
+  }
+
+  private static long countLocations(BackupStorageSpec spec) {
+    return Stream.of(spec.s3(), spec.azure(), spec.gcs(), spec.claimName())
+        .filter(Objects::nonNull)
+        .count();
   }
 
   private static boolean isValidPath(String path) {
@@ -135,11 +176,13 @@ public final class BackupStorageRules {
    * @param cluster the cluster that owns the backups, as {@code namespace/name}; the default path
    */
   public static BackupStorage toBackupStorage(BackupStorageSpec spec, String cluster) {
+    var identity = toIdentity(spec.pod());
+    boolean usesAzureIdentity = spec.azure() != null && spec.azure().secretName() == null;
     return new BackupStorage(
         trimSlashes(SpecValues.orDefault(spec.path(), cluster)),
         toType(spec),
         stripped(spec.keySecretName()),
-        toIdentity(spec.pod()));
+        usesAzureIdentity ? identity.withLabel(AZURE_IDENTITY_LABEL, "true") : identity);
   }
 
   private static BackupStorage.PodIdentity toIdentity(BackupPodSpec spec) {
@@ -156,6 +199,12 @@ public final class BackupStorageRules {
   }
 
   private static BackupStorageType toType(BackupStorageSpec spec) {
+    if (spec.azure() != null) {
+      return CloudStorageRules.toCloud(spec.azure());
+    }
+    if (spec.gcs() != null) {
+      return CloudStorageRules.toCloud(spec.gcs());
+    }
     return spec.s3() == null
         ? new BackupStorageType.Pvc(stripped(spec.claimName()).orElse(""))
         : S3Rules.toBucket(spec.s3());

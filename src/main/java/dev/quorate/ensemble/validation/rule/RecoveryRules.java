@@ -56,7 +56,15 @@ public final class RecoveryRules {
           "remove the older annotation");
     }
     if (marker != null) {
-      checkRestore(marker, input.spec().restoreFrom(), report);
+      var restore = input.spec().restoreFrom();
+      checkRestore(marker, restore, report);
+      if (restore != null) {
+        BackupStorageRules.checkTokenRecipient(
+            BackupStorageRules.RESTORE_STORAGE,
+            restore.storage(),
+            input.defaults().storageTokenHosts(),
+            report);
+      }
     }
   }
 

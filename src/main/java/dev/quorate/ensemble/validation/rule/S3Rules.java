@@ -3,12 +3,10 @@ package dev.quorate.ensemble.validation.rule;
 import static dev.quorate.ensemble.validation.rule.BackupStorageRules.checkObjectName;
 import static dev.quorate.ensemble.validation.rule.BackupStorageRules.stripped;
 
-import dev.quorate.api.ProxySpec;
 import dev.quorate.api.S3Spec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorageType;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Validates the section {@code s3} of a backup storage, and converts it to its model. */
@@ -16,14 +14,7 @@ final class S3Rules {
   private static final Pattern BUCKET = Pattern.compile("[^\\W_][\\w.-]{1,61}[^\\W_]");
   private static final Pattern DNS_BUCKET = Pattern.compile("[a-z0-9.-]+");
   private static final Pattern REGION = Pattern.compile("[a-zA-Z0-9-]{1,63}");
-  private static final String HOST = "(?:[A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]+])";
-  private static final Pattern ENDPOINT =
-      Pattern.compile(
-          "(?i:https?)://" + HOST + "(?::[0-9]{0,5})?(?<path>(?:/[\\w~-][\\w.~-]*)*)/?");
-  private static final Pattern PROXY =
-      Pattern.compile("https?://" + HOST + ":(?<port>[1-9][0-9]{0,4})/?");
   private static final Pattern KMS_KEY = Pattern.compile("[!-~]{1,2048}");
-  private static final int MAX_PORT = 65_535;
 
   private S3Rules() {}
 
@@ -35,7 +26,8 @@ final class S3Rules {
           MessageValues.quote(spec.region()) + " is not a valid region name",
           "use a value such as eu-west-1");
     }
-    if (spec.endpoint() != null && !isValidEndpoint(spec)) {
+    if (spec.endpoint() != null
+        && !StorageUrlRules.isValidEndpoint(spec.endpoint(), spec.bucket())) {
       report.reject(
           field + ".endpoint",
           MessageValues.quote(spec.endpoint()) + " is not a valid S3 endpoint URL",
@@ -48,9 +40,7 @@ final class S3Rules {
           MessageValues.quote(spec.kmsKeyId()) + " is not a valid KMS key",
           "use the ID, the ARN or the alias of the key, such as alias/zk-backups");
     }
-    if (spec.proxy() != null) {
-      checkProxy(field + ".proxy", spec.proxy(), report);
-    }
+    StorageUrlRules.checkProxy(field + ".proxy", spec.proxy(), report);
   }
 
   private static void checkBucket(String field, S3Spec spec, ValidationReport report) {
@@ -68,25 +58,6 @@ final class S3Rules {
     }
   }
 
-  /** A few services have a path, but one that contains the bucket is the URL of the bucket. */
-  private static boolean isValidEndpoint(S3Spec spec) {
-    var url = ENDPOINT.matcher(spec.endpoint().strip());
-    var bucket = "/" + stripped(spec.bucket()).orElse("") + "/";
-    return url.matches() && !(url.group("path") + "/").contains(bucket);
-  }
-
-  /** The message does not quote the URL, which may contain a password. */
-  private static void checkProxy(String field, ProxySpec spec, ValidationReport report) {
-    var url = PROXY.matcher(stripped(spec.url()).orElse(""));
-    if (!url.matches() || Integer.parseInt(url.group("port")) > MAX_PORT) {
-      report.reject(
-          field + ".url",
-          "is not a URL with a host and a port",
-          "use a URL such as http://proxy.example.com:3128, and put a login into the Secret in proxy.secretName");
-    }
-    checkObjectName(field + ".secretName", spec.secretName(), report);
-  }
-
   private static boolean isPathStyle(S3Spec spec) {
     return spec.endpoint() != null && !Boolean.FALSE.equals(spec.forcePathStyle());
   }
@@ -99,8 +70,6 @@ final class S3Rules {
         isPathStyle(spec),
         stripped(spec.secretName()),
         stripped(spec.kmsKeyId()),
-        Optional.ofNullable(spec.proxy())
-            .map(proxy ->
-                new BackupStorageType.Proxy(proxy.url().strip(), stripped(proxy.secretName()))));
+        StorageUrlRules.toProxy(spec.proxy()));
   }
 }

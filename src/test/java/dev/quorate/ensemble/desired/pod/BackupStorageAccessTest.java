@@ -22,7 +22,7 @@ class BackupStorageAccessTest {
   private static BackupStorage bucket(String endpoint, Boolean forcePathStyle, String secret) {
     var bucket = new S3Spec("backups", null, endpoint, forcePathStyle, secret, null, null);
     return BackupStorageRules.toBackupStorage(
-        new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
+        new BackupStorageSpec(bucket, null, null, null, null, null, null), "ns/zk");
   }
 
   private static StorageLocation.InS3 location(BackupStorage storage) {
@@ -47,7 +47,7 @@ class BackupStorageAccessTest {
     var bucket = new S3Spec("backups", null, null, null, null, " alias/zk\n", null);
     var storage =
         BackupStorageRules.toBackupStorage(
-            new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
+            new BackupStorageSpec(bucket, null, null, null, null, null, null), "ns/zk");
 
     assertThat(location(storage).kmsKeyId()).isEqualTo("alias/zk");
   }
@@ -56,7 +56,7 @@ class BackupStorageAccessTest {
     var proxy = new ProxySpec(" http://proxy:3128\n", secret);
     var bucket = new S3Spec("backups", null, null, null, null, null, proxy);
     return BackupStorageRules.toBackupStorage(
-        new BackupStorageSpec(bucket, null, null, null, null), "ns/zk");
+        new BackupStorageSpec(bucket, null, null, null, null, null, null), "ns/zk");
   }
 
   /** A proxy variable would also apply to other requests, and any other key could be a password. */

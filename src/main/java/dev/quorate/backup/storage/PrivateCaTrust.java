@@ -1,5 +1,7 @@
 package dev.quorate.backup.storage;
 
+import dev.quorate.model.ProxySecretKey;
+import dev.quorate.model.ResourceKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,14 +14,36 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Creates the TLS trust managers for an S3 service whose certificate is signed by a private CA. */
-final class S3TrustManagers {
-  private S3TrustManagers() {}
+/**
+ * Creates the TLS trust managers for a storage service or a proxy whose certificate is signed by a
+ * private CA.
+ */
+final class PrivateCaTrust {
+  private PrivateCaTrust() {}
+
+  /**
+   * Returns trust managers that know the CAs in the Secrets of a storage and its proxy; empty if
+   * there are none.
+   *
+   * @param section the section of the spec that names the Secret of the storage
+   */
+  static Optional<TrustManager[]> find(
+      String section, Optional<String> caPem, Optional<HttpProxy.Access> proxy) throws IOException {
+    var cas = new TreeMap<String, String>();
+    caPem.ifPresent(pem ->
+        cas.put("%s in the Secret in %s.secretName".formatted(ResourceKeys.TLS_CA, section), pem));
+    proxy
+        .flatMap(HttpProxy.Access::caPem)
+        .ifPresent(pem -> cas.put(ProxySecretKey.CA.key() + " in " + HttpProxy.SECRET, pem));
+    return cas.isEmpty() ? Optional.empty() : Optional.of(withAdditionalCas(cas));
+  }
 
   /**
    * Returns trust managers for the runtime's default CAs and the given ones.
@@ -39,7 +63,7 @@ final class S3TrustManagers {
       }
       return trustManagers(store);
     } catch (GeneralSecurityException e) {
-      throw new IOException("cannot load the trusted CA certificates for S3: " + e.getMessage(), e);
+      throw new IOException("cannot load the trusted CA certificates: " + e.getMessage(), e);
     }
   }
 

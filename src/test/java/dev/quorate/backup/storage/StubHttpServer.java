@@ -28,20 +28,20 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * An HTTP server that stands in for an S3 service or its proxy. It returns the enqueued responses,
- * then a default response, and records all requests.
+ * An HTTP server that stands in for a storage service, a token service or a proxy. It returns the
+ * enqueued responses, then a default response, and records all requests.
  */
-final class StubS3Server implements AutoCloseable {
+final class StubHttpServer implements AutoCloseable {
   private static final char[] PASSWORD = "none".toCharArray();
 
   private final HttpServer server;
   private final String host;
   private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
-  private volatile Response defaultResponse = new Response(200, "");
+  private volatile Response defaultResponse = new Response(200, "", Map.of());
 
   /** A recorded request. */
-  record Request(String path, Map<String, List<String>> headers, String body) {
+  record Request(String path, String query, Map<String, List<String>> headers, String body) {
     /** Returns null if the header is absent. */
     String header(String name) {
       return headers.entrySet().stream()
@@ -52,9 +52,9 @@ final class StubS3Server implements AutoCloseable {
     }
   }
 
-  private record Response(int status, String text) {}
+  private record Response(int status, String text, Map<String, String> headers) {}
 
-  private StubS3Server(HttpServer server, String host) {
+  private StubHttpServer(HttpServer server, String host) {
     this.server = server;
     this.host = host;
     server.createContext("/", this::handle);
@@ -65,8 +65,8 @@ final class StubS3Server implements AutoCloseable {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   }
 
-  static StubS3Server start() throws IOException {
-    return new StubS3Server(HttpServer.create(loopback(), 0), "http://127.0.0.1:");
+  static StubHttpServer start() throws IOException {
+    return new StubHttpServer(HttpServer.create(loopback(), 0), "http://127.0.0.1:");
   }
 
   /**
@@ -74,10 +74,10 @@ final class StubS3Server implements AutoCloseable {
    *
    * @param certificate the data of a TLS Secret for localhost, with an EC key
    */
-  static StubS3Server start(Map<String, String> certificate) throws Exception {
+  static StubHttpServer start(Map<String, String> certificate) throws Exception {
     var server = HttpsServer.create(loopback(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context(certificate)));
-    return new StubS3Server(server, "https://localhost:");
+    return new StubHttpServer(server, "https://localhost:");
   }
 
   private static SSLContext context(Map<String, String> certificate) throws Exception {
@@ -102,14 +102,18 @@ final class StubS3Server implements AutoCloseable {
   }
 
   /** Enqueues the response for a later request. */
-  StubS3Server enqueue(int status, String text) {
-    responses.add(new Response(status, text));
+  StubHttpServer enqueue(int status, String text) {
+    return enqueue(status, text, Map.of());
+  }
+
+  StubHttpServer enqueue(int status, String text, Map<String, String> headers) {
+    responses.add(new Response(status, text, headers));
     return this;
   }
 
   /** Sets the response for all requests that find no enqueued one. */
   void respondByDefault(int status, String text) {
-    defaultResponse = new Response(status, text);
+    defaultResponse = new Response(status, text, Map.of());
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -117,9 +121,11 @@ final class StubS3Server implements AutoCloseable {
       requests.add(
           new Request(
               exchange.getRequestURI().getPath(),
+              exchange.getRequestURI().getQuery(),
               Map.copyOf(exchange.getRequestHeaders()),
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
       var response = Objects.requireNonNullElse(responses.poll(), defaultResponse);
+      response.headers().forEach(exchange.getResponseHeaders()::add);
       if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
         exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"stub\"");
       } else if (response.status() == HttpURLConnection.HTTP_PROXY_AUTH) {

@@ -32,12 +32,12 @@ import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 
 /**
- * Tests that all storage backends behave the same. The S3 services are set up as in companies: with
- * a private CA, and with buckets that lock every version for a day.
+ * Tests two S3 services that are set up as in companies: with a private CA, and with buckets that
+ * lock every version for a day.
  */
 @Tag("storage")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class BackupStorageBackendIT {
+class S3ServicesIT {
   private static final String LOCKED = "backups";
 
   private final Map<Vendor, S3TestServer> servers = new EnumMap<>(Vendor.class);
@@ -109,7 +109,9 @@ class BackupStorageBackendIT {
 
   private S3Connection connection(Vendor vendor) {
     return new S3Connection(
-        bucket(vendor, LOCKED, ownerSecret), BackoffStrategy.retryImmediately(), S3Storage.TIMEOUT);
+        bucket(vendor, LOCKED, ownerSecret),
+        BackoffStrategy.retryImmediately(),
+        RequestLimits.TIMEOUT);
   }
 
   private S3Storage store(Vendor vendor, String bucket, Path secret, String path) {
@@ -117,9 +119,7 @@ class BackupStorageBackendIT {
   }
 
   Stream<BackupStorageBackend> stores() {
-    return Stream.concat(
-        Stream.of(new DirectoryStorage(folder.resolve("volume/team/zk"))),
-        Stream.of(Vendor.values()).map(vendor -> store(vendor, LOCKED, ownerSecret, "team/zk")));
+    return Stream.of(Vendor.values()).map(vendor -> store(vendor, LOCKED, ownerSecret, "team/zk"));
   }
 
   @ParameterizedTest
@@ -211,7 +211,7 @@ class BackupStorageBackendIT {
                 store,
                 LOCKED,
                 new MountedS3Secret(ownerSecret),
-                S3TrustManagers.withAdditionalCas(Map.of("the test CA", caPem)));
+                PrivateCaTrust.withAdditionalCas(Map.of("the test CA", caPem)));
       };
     }
   }

@@ -1,0 +1,196 @@
+package dev.quorate.backup.storage;
+
+import dev.quorate.backup.storage.ErrorResponse.Kind;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+
+/**
+ * Sends requests to Azure or Google Cloud with timeouts and retries, and explains their errors. It
+ * replaces its client when a Secret changes.
+ */
+final class CloudConnection implements AutoCloseable {
+  private final CloudBucket bucket;
+  private final BackoffStrategy backoff;
+
+  private Optional<Session> session = Optional.empty();
+
+  private record Session(CloudBucket.Secrets secrets, CloudHttp http, CloudClient client) {}
+
+  /** One attempt at a request. */
+  interface Request<T> {
+    T send(CloudClient client) throws IOException, InterruptedException;
+  }
+
+  /**
+   * How long an attempt may take.
+   *
+   * @param progress extends the attempt by another period whenever its value has changed
+   */
+  record Timeout(Duration period, LongSupplier progress) {
+    static Timeout after(Duration period) {
+      return new Timeout(period, () -> 0);
+    }
+  }
+
+  /** A failed attempt, with a message that has the cause and the remedy. */
+  private static final class Failure extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private final boolean isTemporary;
+    private final Kind kind;
+
+    Failure(String message, boolean isTemporary, Kind kind) {
+      super(message);
+      this.isTemporary = isTemporary;
+      this.kind = kind;
+    }
+  }
+
+  CloudConnection(CloudBucket bucket, BackoffStrategy backoff) {
+    this.bucket = bucket;
+    this.backoff = backoff;
+  }
+
+  /**
+   * Repeats a request until it succeeds or cannot succeed.
+   *
+   * @param action what the request does, for the error message
+   */
+  <T> T execute(String action, Timeout timeout, Request<T> request) throws IOException {
+    var context = "cannot %s in %s: ".formatted(action, bucket.describe());
+    try {
+      return retry(timeout, request);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException(context + "interrupted");
+    } catch (IOException e) {
+      throw e instanceof Failure failure && failure.kind == Kind.IMMUTABLE
+          ? new ImmutableFileException(context + e.getMessage())
+          : new IOException(context + e.getMessage(), e);
+    }
+  }
+
+  private <T> T retry(Timeout timeout, Request<T> request)
+      throws IOException, InterruptedException {
+    boolean hasLoggedInAgain = false;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return attempt(timeout, request);
+      } catch (Failure e) {
+        if (e.kind == Kind.BAD_CREDENTIALS && !hasLoggedInAgain) {
+          // The token may have expired earlier than this node's clock says.
+          hasLoggedInAgain = true;
+          close();
+        } else if (e.isTemporary && attempt < RequestLimits.MAX_ATTEMPTS) {
+          Thread.sleep(backoff.computeDelay(attempt + 1));
+        } else {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private <T> T attempt(Timeout timeout, Request<T> request)
+      throws IOException, InterruptedException {
+    var current = currentSession();
+    logIn(current);
+    try {
+      return await(timeout, () -> request.send(current.client()));
+    } catch (ExecutionException | TimeoutException e) {
+      throw explain("", e, current, bucket.endpoint().getHost());
+    }
+  }
+
+  private void logIn(Session current) throws Failure, InterruptedException {
+    try {
+      await(
+          Timeout.after(RequestLimits.TIMEOUT),
+          () -> {
+            current.client().logIn();
+            return true;
+          });
+    } catch (ExecutionException | TimeoutException e) {
+      throw e.getCause() instanceof GcsCredentials.MetadataServerException cause
+          ? new Failure(cause.getMessage(), true, Kind.NO_TOKEN)
+          : explain("the token service gave no token: ", e, current, "the token service");
+    }
+  }
+
+  private Failure explain(String context, Exception exception, Session current, String host) {
+    var response = ErrorResponse.findIn(exception);
+    if (response.isPresent()) {
+      return new Failure(
+          context + response.get().explain(bucket),
+          response.get().isTemporary(),
+          response.get().kind());
+    }
+    var cause =
+        current.http().relay().<Exception>flatMap(TlsProxyRelay::takeFailure).orElse(exception);
+    var error = new ConnectionError(cause, bucket.route(host));
+    return new Failure(context + error, !error.isLasting(), Kind.OTHER);
+  }
+
+  /**
+   * The JDK's client has no timeout for a transfer that stalls, but ends it when its thread is
+   * interrupted.
+   */
+  private static <T> T await(Timeout timeout, Callable<T> work)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    var task = new FutureTask<>(work);
+    Thread.startVirtualThread(task);
+    try {
+      while (true) {
+        long before = timeout.progress().getAsLong();
+        try {
+          return task.get(timeout.period().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+          if (timeout.progress().getAsLong() == before) {
+            throw e;
+          }
+        }
+      }
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  private synchronized Session currentSession() throws IOException {
+    var secrets = bucket.readSecrets();
+    if (session.filter(open -> open.secrets().equals(secrets)).isEmpty()) {
+      close();
+      session = Optional.of(openSession(secrets));
+    }
+    return session.orElseThrow();
+  }
+
+  private Session openSession(CloudBucket.Secrets secrets) throws IOException {
+    var http = CloudHttp.open(bucket, secrets);
+    try {
+      var client =
+          switch (bucket.vendor()) {
+            case AZURE -> new AzureClient(bucket, secrets, http);
+            case GOOGLE -> new GcsClient(bucket, secrets, http);
+          };
+      return new Session(secrets, http, client);
+    } catch (IOException e) {
+      http.close();
+      throw e;
+    }
+  }
+
+  /** Running requests continue. The JDK closes an HTTP client when it is no longer referenced. */
+  @Override
+  public synchronized void close() {
+    session.ifPresent(open -> open.http().close());
+    session = Optional.empty();
+  }
+}
