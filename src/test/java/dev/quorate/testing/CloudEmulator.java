@@ -11,8 +11,8 @@ import com.azure.storage.blob.sas.BlobServiceSasSignatureValues;
 import com.azure.storage.common.StorageSharedKeyCredential;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.backup.storage.CloudBucket;
-import dev.quorate.backup.storage.CloudStorage;
+import dev.quorate.backup.storage.cloud.CloudBucket;
+import dev.quorate.backup.storage.cloud.CloudStorage;
 import dev.quorate.local.process.ProcessWaiter;
 import dev.quorate.model.CloudVendor;
 import dev.quorate.model.HostName;
@@ -231,7 +231,8 @@ public final class CloudEmulator implements AutoCloseable {
     return new CloudStorage(
         new CloudBucket(
             vendor, name(vendor, BUCKET), endpoint(), Optional.of(secretDir), Optional.empty()),
-        path);
+        path,
+        Thread::sleep);
   }
 
   /** Returns the manifest of that Secret. */

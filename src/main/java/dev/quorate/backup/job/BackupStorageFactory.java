@@ -1,12 +1,12 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupStorageBackend;
-import dev.quorate.backup.storage.CloudBucket;
-import dev.quorate.backup.storage.CloudStorage;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.HttpProxy;
 import dev.quorate.backup.storage.S3Bucket;
 import dev.quorate.backup.storage.S3Storage;
+import dev.quorate.backup.storage.cloud.CloudBucket;
+import dev.quorate.backup.storage.cloud.CloudStorage;
 import dev.quorate.model.job.StorageLocation;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,7 +23,8 @@ public final class BackupStorageFactory {
     return switch (location) {
       case StorageLocation.OnPvc pvc -> new DirectoryStorage(Path.of(pvc.folder(), pvc.path()));
       case StorageLocation.InS3 s3 -> new S3Storage(toBucket(s3), s3.path());
-      case StorageLocation.InCloud cloud -> new CloudStorage(toBucket(cloud), cloud.path());
+      case StorageLocation.InCloud cloud ->
+          new CloudStorage(toBucket(cloud), cloud.path(), Thread::sleep);
     };
   }
 

@@ -3,7 +3,9 @@ package dev.quorate.backup.storage;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -53,8 +55,12 @@ final class AwsHttpClients {
             .connectionTimeout(RequestLimits.CONNECT_TIMEOUT)
             .socketTimeout(socketTimeout);
     proxy.ifPresent(access -> http.proxyConfiguration(toConfiguration(access)));
-    PrivateCaTrust.find("s3", caPem, proxy)
-        .ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
+    var cas = new TreeMap<>(proxy.map(HttpProxy.Access::cas).orElse(Map.of()));
+    caPem.ifPresent(pem -> cas.put(PrivateCaTrust.describeCa("s3"), pem));
+    if (!cas.isEmpty()) {
+      var trustManagers = PrivateCaTrust.withAdditionalCas(cas);
+      http.tlsTrustManagersProvider(() -> trustManagers);
+    }
     return http;
   }
 

@@ -312,7 +312,7 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   }
 
   /** Computes the digest of a file with an algorithm that every Java runtime supports. */
-  static byte[] digest(Path file, String algorithm) throws IOException {
+  public static byte[] digest(Path file, String algorithm) throws IOException {
     try (var in =
         new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance(algorithm))) {
       in.transferTo(OutputStream.nullOutputStream());

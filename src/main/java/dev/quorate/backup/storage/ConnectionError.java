@@ -20,7 +20,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 
 /** Gives the cause and the remedy of a request that got no usable response. */
-record ConnectionError(Exception exception, Route route) {
+public record ConnectionError(Exception exception, Route route) {
   /**
    * Where a request went.
    *
@@ -28,14 +28,14 @@ record ConnectionError(Exception exception, Route route) {
    * @param host the host that the request was for, also if it went through a proxy
    * @param hostFields the fields that determine this host
    */
-  record Route(String section, String host, String hostFields, Optional<HttpProxy> proxy) {
+  public record Route(String section, String host, String hostFields, Optional<HttpProxy> proxy) {
     private String field(String name) {
       return section + "." + name;
     }
   }
 
   /** Whether a repeated request would fail in the same way. */
-  boolean isLasting() {
+  public boolean isLasting() {
     return explainLocalDisk().or(this::explainTls).isPresent();
   }
 

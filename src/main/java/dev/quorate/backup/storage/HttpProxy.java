@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,13 +23,21 @@ public record HttpProxy(URI url, Optional<Path> secretDir) {
   static final String SECRET = "the Secret in proxy.secretName";
 
   /** What a client needs to use the proxy. */
-  record Access(URI url, Optional<String> user, Optional<String> password, Optional<String> caPem) {
+  public record Access(
+      URI url, Optional<String> user, Optional<String> password, Optional<String> caPem) {
     Access withoutLogin() {
       return new Access(url, Optional.empty(), Optional.empty(), caPem);
     }
 
+    /** Returns the proxy's CA certificates, if any, by their place in its Secret. */
+    public Map<String, String> cas() {
+      return caPem
+          .map(pem -> Map.of(ProxySecretKey.CA.key() + " in " + SECRET, pem))
+          .orElse(Map.of());
+    }
+
     /** Returns the header value for Basic authentication. */
-    Optional<String> authorization() {
+    public Optional<String> authorization() {
       return user.flatMap(name -> password.map(secret -> name + ":" + secret))
           .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
     }
@@ -40,7 +49,7 @@ public record HttpProxy(URI url, Optional<Path> secretDir) {
   }
 
   /** Reads the Secret each time, because a log archive pod outlives a password. */
-  Access read() throws IOException {
+  public Access read() throws IOException {
     if (url.getHost() == null) {
       throw new IOException(
           "its host is neither a valid name nor an IP address; correct proxy.url");

@@ -1,6 +1,5 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.model.ProxySecretKey;
 import dev.quorate.model.ResourceKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,8 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -25,24 +22,12 @@ import javax.net.ssl.X509TrustManager;
  * Creates the TLS trust managers for a storage service or a proxy whose certificate is signed by a
  * private CA.
  */
-final class PrivateCaTrust {
+public final class PrivateCaTrust {
   private PrivateCaTrust() {}
 
-  /**
-   * Returns trust managers that know the CAs in the Secrets of a storage and its proxy; empty if
-   * there are none.
-   *
-   * @param section the section of the spec that names the Secret of the storage
-   */
-  static Optional<TrustManager[]> find(
-      String section, Optional<String> caPem, Optional<HttpProxy.Access> proxy) throws IOException {
-    var cas = new TreeMap<String, String>();
-    caPem.ifPresent(pem ->
-        cas.put("%s in the Secret in %s.secretName".formatted(ResourceKeys.TLS_CA, section), pem));
-    proxy
-        .flatMap(HttpProxy.Access::caPem)
-        .ifPresent(pem -> cas.put(ProxySecretKey.CA.key() + " in " + HttpProxy.SECRET, pem));
-    return cas.isEmpty() ? Optional.empty() : Optional.of(withAdditionalCas(cas));
+  /** Returns how messages name the CA in the Secret of a storage. */
+  public static String describeCa(String section) {
+    return "%s in the Secret in %s.secretName".formatted(ResourceKeys.TLS_CA, section);
   }
 
   /**
@@ -50,7 +35,8 @@ final class PrivateCaTrust {
    *
    * @param pemBySource the additional CA certificates, by their place in a Secret
    */
-  static TrustManager[] withAdditionalCas(Map<String, String> pemBySource) throws IOException {
+  public static TrustManager[] withAdditionalCas(Map<String, String> pemBySource)
+      throws IOException {
     try {
       var all = new ArrayList<Certificate>(defaultCas());
       for (var pem : pemBySource.entrySet()) {

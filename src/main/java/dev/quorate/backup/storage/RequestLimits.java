@@ -4,15 +4,15 @@ import java.time.Duration;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 
 /** The timeouts and the retries of requests to all kinds of object storage. */
-final class RequestLimits {
+public final class RequestLimits {
   /** These attempts take about a minute, which is enough for a storage service to restart. */
-  static final int MAX_ATTEMPTS = 8;
+  public static final int MAX_ATTEMPTS = 8;
 
-  static final BackoffStrategy BACKOFF =
+  public static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofSeconds(1), Duration.ofSeconds(20));
 
-  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-  static final Duration TIMEOUT = Duration.ofSeconds(30);
+  public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Some services respond only after a large file is written to all of their disks. */
   static final Duration LARGE_UPLOAD_TIMEOUT = Duration.ofMinutes(5);
@@ -27,7 +27,7 @@ final class RequestLimits {
    * The socket timeout applies only to reads. Without this limit, a server that stops reading would
    * block the upload indefinitely.
    */
-  static Duration uploadTimeout(long bytes) {
+  public static Duration uploadTimeout(long bytes) {
     var response = bytes < LARGE_UPLOAD_BYTES ? TIMEOUT : LARGE_UPLOAD_TIMEOUT;
     return response.plusSeconds(Math.ceilDiv(bytes, MIN_UPLOAD_BYTES_PER_SECOND));
   }

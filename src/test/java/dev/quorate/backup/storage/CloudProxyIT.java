@@ -3,6 +3,8 @@ package dev.quorate.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.backup.storage.cloud.CloudBucket;
+import dev.quorate.backup.storage.cloud.CloudStorage;
 import dev.quorate.model.CloudVendor;
 import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.ExternalCa;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 
 /** Tests the emulators of Azure and Google Cloud behind a real Squid that requires a login. */
 @Tag("storage")
@@ -60,8 +61,7 @@ class CloudProxyIT {
             endpoint,
             Optional.of(MountedSecrets.write(folder, tls.secret())),
             Optional.of(new HttpProxy(proxy, Optional.of(proxySecret))));
-    return new CloudStorage(
-        bucket, "files", BackoffStrategy.retryImmediately(), RequestLimits::uploadTimeout);
+    return new CloudStorage(bucket, "files", _ -> {});
   }
 
   private Path secretFor(URI proxy) throws IOException {

@@ -3,6 +3,8 @@ package dev.quorate.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.backup.storage.cloud.CloudBucket;
+import dev.quorate.backup.storage.cloud.CloudStorage;
 import dev.quorate.model.CloudVendor;
 import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.ExternalCa;
@@ -24,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 
 /**
  * Tests what the emulators of Azure and Google Cloud lack, with responses in the formats of their
@@ -72,8 +73,7 @@ class CloudStorageTest {
             endpoint,
             Optional.of(secret),
             Optional.empty());
-    return new CloudStorage(
-        bucket, "team/zk", BackoffStrategy.retryImmediately(), RequestLimits::uploadTimeout);
+    return new CloudStorage(bucket, "team/zk", _ -> {});
   }
 
   private void enqueueError(CloudVendor vendor, int status, String code, String message) {

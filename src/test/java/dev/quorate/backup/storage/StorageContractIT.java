@@ -3,6 +3,8 @@ package dev.quorate.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.backup.storage.cloud.CloudBucket;
+import dev.quorate.backup.storage.cloud.CloudStorage;
 import dev.quorate.model.CloudVendor;
 import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.Eventually;
@@ -39,6 +41,7 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StorageContractIT {
   private static final String BUCKET = CloudEmulator.BUCKET;
+  private static final int PAGE_SIZE = 1000;
 
   @AutoClose private S3TestServer s3;
   @AutoClose private CloudEmulator azure;
@@ -118,9 +121,9 @@ class StorageContractIT {
                 backoff,
                 timeout);
         case AZURE ->
-            new CloudStorage(inCloud(CloudVendor.AZURE, bucket), directory, backoff, timeout);
+            new CloudStorage(inCloud(CloudVendor.AZURE, bucket), directory, _ -> {}, timeout);
         case GCS ->
-            new CloudStorage(inCloud(CloudVendor.GOOGLE, bucket), directory, backoff, timeout);
+            new CloudStorage(inCloud(CloudVendor.GOOGLE, bucket), directory, _ -> {}, timeout);
       };
     }
 
@@ -173,7 +176,7 @@ class StorageContractIT {
   @ParameterizedTest
   @EnumSource
   void listingHasAllPagesButNoOtherDirectory(Type type) throws IOException {
-    var names = IntStream.rangeClosed(0, CloudClient.PAGE_SIZE).mapToObj(i -> "file-" + i).toList();
+    var names = IntStream.rangeClosed(0, PAGE_SIZE).mapToObj(i -> "file-" + i).toList();
     try (var place = new Place(type);
         var store = place.open();
         var below = place.open(BUCKET, place.path + "/below");

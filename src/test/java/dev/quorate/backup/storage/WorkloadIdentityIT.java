@@ -3,15 +3,14 @@ package dev.quorate.backup.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.azure.core.http.HttpHeaders;
-import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
-import com.azure.core.http.policy.AddHeadersPolicy;
+import dev.quorate.backup.BackgroundTask;
 import dev.quorate.local.process.ProcessWaiter;
 import dev.quorate.model.CloudVendor;
 import dev.quorate.model.job.StorageCheckTask;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BackupProgram;
 import dev.quorate.testing.CloudEmulator;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ServiceAccountKeys;
 import dev.quorate.testing.Squid;
@@ -24,7 +23,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -42,11 +40,10 @@ class WorkloadIdentityIT {
   @AutoClose private StubHttpServer tokenService;
   private final Map<String, String> environment = new HashMap<>();
   private CloudVendor vendor;
-  private Map<String, String> certificate;
 
   private void start(CloudVendor chosen) throws Exception {
     vendor = chosen;
-    certificate = new ExternalCa("EC").issueSecret(new TreeSet<>(List.of("localhost")));
+    var certificate = new ExternalCa("EC").issueSecret(new TreeSet<>(List.of("localhost")));
     emulator =
         new CloudEmulator(
             vendor, Files.createDirectory(folder.resolve("emulator")), "localhost", certificate);
@@ -129,23 +126,18 @@ class WorkloadIdentityIT {
   @Test
   void azureRenewsATokenWithTheCurrentFileOfTheKubelet() throws Exception {
     start(CloudVendor.AZURE);
-    tokenService.respondByDefault(200, ServiceAccountKeys.tokenResponse("expiring", 60));
-    var bucket =
-        new CloudBucket(
-            vendor, "quorate/backups", emulator.endpoint(), Optional.empty(), Optional.empty());
-    try (var http =
-        CloudHttp.open(bucket, new CloudBucket.Secrets(certificate, Optional.empty()))) {
-      var identity =
-          AzureCredentials.fromWorkloadIdentity(
-              environment,
-              new JdkHttpClientBuilder(http.newClient()).build(),
-              new AddHeadersPolicy(new HttpHeaders()));
-      identity.logIn();
+    tokenService.respondByDefault(503, "");
+    try (var check = BackgroundTask.start(() -> check(null))) {
+      Eventually.holds("a request with the first token", () -> !tokenService.requests().isEmpty());
       Files.writeString(folder.resolve("token"), "rotated");
-      identity.logIn();
+      tokenService.respondByDefault(200, ServiceAccountKeys.tokenResponse(accessToken(3600), 60));
+
+      assertThat(check.await()).contains("the storage can list, write and read");
     }
 
-    assertThat(tokenService.requests().getLast().body()).contains("client_assertion=rotated");
+    assertThat(tokenService.requests())
+        .filteredOn(request -> request.body().contains("client_assertion=rotated"))
+        .hasSizeGreaterThan(1);
   }
 
   @Test

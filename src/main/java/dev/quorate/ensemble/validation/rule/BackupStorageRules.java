@@ -1,5 +1,8 @@
 package dev.quorate.ensemble.validation.rule;
 
+import static dev.quorate.ensemble.validation.rule.StorageFieldRules.checkObjectName;
+import static dev.quorate.ensemble.validation.rule.StorageFieldRules.stripped;
+
 import dev.quorate.api.BackupPodSpec;
 import dev.quorate.api.BackupStorageSpec;
 import dev.quorate.ensemble.validation.context.MessageValues;
@@ -25,8 +28,6 @@ import java.util.stream.Stream;
 public final class BackupStorageRules {
   static final String RESTORE_STORAGE = "spec.restoreFrom.storage";
 
-  private static final Pattern OBJECT_NAME =
-      Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*");
 
   /** Azure's webhook gives a token only to pods with this label. */
@@ -161,15 +162,6 @@ public final class BackupStorageRules {
     return PATH.matcher(path).matches() && !path.contains("..");
   }
 
-  static void checkObjectName(String field, String name, ValidationReport report) {
-    if (name != null && !OBJECT_NAME.matcher(name.strip()).matches()) {
-      report.reject(
-          field,
-          MessageValues.quote(name) + " is not a valid object name",
-          "use lowercase letters, digits, dashes and dots");
-    }
-  }
-
   /**
    * Converts a section that has passed these rules.
    *
@@ -208,10 +200,6 @@ public final class BackupStorageRules {
     return spec.s3() == null
         ? new BackupStorageType.Pvc(stripped(spec.claimName()).orElse(""))
         : S3Rules.toBucket(spec.s3());
-  }
-
-  static Optional<String> stripped(String value) {
-    return Optional.ofNullable(value).map(String::strip);
   }
 
   /** Removes leading and trailing slashes, which users often write. */

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.validation.rule;
 
-import static dev.quorate.ensemble.validation.rule.BackupStorageRules.checkObjectName;
-import static dev.quorate.ensemble.validation.rule.BackupStorageRules.stripped;
+import static dev.quorate.ensemble.validation.rule.StorageFieldRules.checkObjectName;
+import static dev.quorate.ensemble.validation.rule.StorageFieldRules.stripped;
 
 import dev.quorate.api.AzureSpec;
 import dev.quorate.api.GcsSpec;
@@ -9,8 +9,6 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorageType;
 import dev.quorate.model.CloudVendor;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +22,8 @@ final class CloudStorageRules {
   private static final Pattern ACCOUNT = Pattern.compile("[a-z0-9]{3,24}");
   private static final Pattern CONTAINER = Pattern.compile("(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*");
   private static final Pattern BUCKET = Pattern.compile("[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]");
+  private static final Pattern HOST =
+      Pattern.compile("https?://((?:[a-z0-9-]+\\.)*[a-z0-9-]+\\.?|\\[.*])(?:[:/].*)?");
 
   private CloudStorageRules() {}
 
@@ -47,7 +47,7 @@ final class CloudStorageRules {
           report);
     }
     checkObjectName(field + ".secretName", spec.secretName(), report);
-    StorageUrlRules.checkProxy(field + ".proxy", spec.proxy(), report);
+    StorageFieldRules.checkProxy(field + ".proxy", spec.proxy(), report);
   }
 
   static void check(String field, GcsSpec spec, ValidationReport report) {
@@ -63,7 +63,7 @@ final class CloudStorageRules {
           field, "bucket, such as https://storage.europe-west3.rep.googleapis.com", report);
     }
     checkObjectName(field + ".secretName", spec.secretName(), report);
-    StorageUrlRules.checkProxy(field + ".proxy", spec.proxy(), report);
+    StorageFieldRules.checkProxy(field + ".proxy", spec.proxy(), report);
   }
 
   private static void checkName(
@@ -75,7 +75,7 @@ final class CloudStorageRules {
   }
 
   private static boolean isValidEndpoint(String endpoint, String bucket) {
-    return StorageUrlRules.isValidEndpoint(endpoint, bucket) && findHost(endpoint).isPresent();
+    return StorageFieldRules.isValidEndpoint(endpoint, bucket) && findHost(endpoint).isPresent();
   }
 
   /** The message does not quote the URL, which may contain a SAS token. */
@@ -87,12 +87,8 @@ final class CloudStorageRules {
   }
 
   private static Optional<String> findHost(String endpoint) {
-    try {
-      return Optional.ofNullable(new URI(endpoint.strip()).getHost())
-          .map(host -> host.toLowerCase(Locale.ROOT));
-    } catch (URISyntaxException _) {
-      return Optional.empty();
-    }
+    var url = HOST.matcher(endpoint.strip().toLowerCase(Locale.ROOT));
+    return url.matches() ? Optional.of(url.group(1)) : Optional.empty();
   }
 
   /**
@@ -134,7 +130,7 @@ final class CloudStorageRules {
             .map(url -> url.replaceFirst("/$", ""))
             .orElse("https://%s.blob.core.windows.net".formatted(account)),
         stripped(spec.secretName()),
-        StorageUrlRules.toProxy(spec.proxy()));
+        StorageFieldRules.toProxy(spec.proxy()));
   }
 
   static BackupStorageType.Cloud toCloud(GcsSpec spec) {
@@ -145,7 +141,7 @@ final class CloudStorageRules {
             .map(CloudStorageRules::withoutApiPath)
             .orElse("https://storage.googleapis.com"),
         stripped(spec.secretName()),
-        StorageUrlRules.toProxy(spec.proxy()));
+        StorageFieldRules.toProxy(spec.proxy()));
   }
 
   /** Some of Google's tools expect the path of the JSON API as part of an endpoint. */

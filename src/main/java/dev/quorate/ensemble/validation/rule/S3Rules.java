@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.validation.rule;
 
-import static dev.quorate.ensemble.validation.rule.BackupStorageRules.checkObjectName;
-import static dev.quorate.ensemble.validation.rule.BackupStorageRules.stripped;
+import static dev.quorate.ensemble.validation.rule.StorageFieldRules.checkObjectName;
+import static dev.quorate.ensemble.validation.rule.StorageFieldRules.stripped;
 
 import dev.quorate.api.S3Spec;
 import dev.quorate.ensemble.validation.context.MessageValues;
@@ -27,7 +27,7 @@ final class S3Rules {
           "use a value such as eu-west-1");
     }
     if (spec.endpoint() != null
-        && !StorageUrlRules.isValidEndpoint(spec.endpoint(), spec.bucket())) {
+        && !StorageFieldRules.isValidEndpoint(spec.endpoint(), spec.bucket())) {
       report.reject(
           field + ".endpoint",
           MessageValues.quote(spec.endpoint()) + " is not a valid S3 endpoint URL",
@@ -40,7 +40,7 @@ final class S3Rules {
           MessageValues.quote(spec.kmsKeyId()) + " is not a valid KMS key",
           "use the ID, the ARN or the alias of the key, such as alias/zk-backups");
     }
-    StorageUrlRules.checkProxy(field + ".proxy", spec.proxy(), report);
+    StorageFieldRules.checkProxy(field + ".proxy", spec.proxy(), report);
   }
 
   private static void checkBucket(String field, S3Spec spec, ValidationReport report) {
@@ -70,6 +70,6 @@ final class S3Rules {
         isPathStyle(spec),
         stripped(spec.secretName()),
         stripped(spec.kmsKeyId()),
-        StorageUrlRules.toProxy(spec.proxy()));
+        StorageFieldRules.toProxy(spec.proxy()));
   }
 }

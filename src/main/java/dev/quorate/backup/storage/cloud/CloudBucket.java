@@ -1,7 +1,9 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.quorate.backup.storage.ConnectionError;
+import dev.quorate.backup.storage.HttpProxy;
 import dev.quorate.model.CloudVendor;
 import java.io.IOException;
 import java.net.URI;

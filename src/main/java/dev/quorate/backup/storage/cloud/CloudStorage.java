@@ -1,8 +1,12 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
-import dev.quorate.backup.storage.CloudClient.Page;
-import dev.quorate.backup.storage.CloudConnection.Timeout;
+import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.storage.BackupStorageBackend;
+import dev.quorate.backup.storage.RequestLimits;
+import dev.quorate.backup.storage.cloud.CloudClient.Page;
+import dev.quorate.backup.storage.cloud.CloudConnection.Timeout;
 import dev.quorate.model.CloudVendor;
+import dev.quorate.model.Sleeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +16,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 
 /** Stores backup files under a name prefix in Azure Blob Storage or Google Cloud Storage. */
 public final class CloudStorage implements BackupStorageBackend {
@@ -30,9 +32,10 @@ public final class CloudStorage implements BackupStorageBackend {
    * Creates a storage. Sends no request.
    *
    * @param path the name prefix, without leading or trailing slashes
+   * @param sleeper waits between attempts
    */
-  public CloudStorage(CloudBucket bucket, String path) {
-    this(bucket, path, RequestLimits.BACKOFF, RequestLimits::uploadTimeout);
+  public CloudStorage(CloudBucket bucket, String path, Sleeper sleeper) {
+    this(bucket, path, sleeper, RequestLimits::uploadTimeout);
   }
 
   /**
@@ -40,10 +43,10 @@ public final class CloudStorage implements BackupStorageBackend {
    *
    * @param timeout how long an attempt that sends so many bytes may take
    */
-  CloudStorage(
-      CloudBucket bucket, String path, BackoffStrategy backoff, LongFunction<Duration> timeout) {
+  public CloudStorage(
+      CloudBucket bucket, String path, Sleeper sleeper, LongFunction<Duration> timeout) {
     this.bucket = bucket;
-    this.connection = new CloudConnection(bucket, backoff);
+    this.connection = new CloudConnection(bucket, sleeper);
     this.timeout = timeout;
     this.prefix = path + "/";
   }
@@ -129,7 +132,7 @@ public final class CloudStorage implements BackupStorageBackend {
   /** A console shows a folder as an empty file whose key is the prefix. */
   private List<String> names(BiPredicate<Page, Instant> isSelected) throws IOException {
     var names = new ArrayList<String>();
-    var token = Optional.<String>empty();
+    var token = "";
     do {
       var page = readPage(token);
       page.files()
@@ -138,12 +141,12 @@ public final class CloudStorage implements BackupStorageBackend {
               names.add(key.substring(prefix.length()));
             }
           });
-      token = page.next().filter(next -> !next.isEmpty());
-    } while (token.isPresent());
+      token = page.next();
+    } while (!token.isEmpty());
     return names;
   }
 
-  private Page readPage(Optional<String> token) throws IOException {
+  private Page readPage(String token) throws IOException {
     return connection.execute(
         "list " + prefix, Timeout.after(timeout.apply(0)), client -> client.list(prefix, token));
   }

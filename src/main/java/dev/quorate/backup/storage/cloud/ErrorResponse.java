@@ -1,8 +1,9 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.backup.storage.ErrorPages;
 import dev.quorate.model.CloudVendor;
 import java.io.IOException;
 import java.util.Objects;

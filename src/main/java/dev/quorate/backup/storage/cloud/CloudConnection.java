@@ -1,6 +1,10 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
-import dev.quorate.backup.storage.ErrorResponse.Kind;
+import dev.quorate.backup.storage.ConnectionError;
+import dev.quorate.backup.storage.ImmutableFileException;
+import dev.quorate.backup.storage.RequestLimits;
+import dev.quorate.backup.storage.cloud.ErrorResponse.Kind;
+import dev.quorate.model.Sleeper;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -11,7 +15,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 
 /**
  * Sends requests to Azure or Google Cloud with timeouts and retries, and explains their errors. It
@@ -19,7 +22,7 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
  */
 final class CloudConnection implements AutoCloseable {
   private final CloudBucket bucket;
-  private final BackoffStrategy backoff;
+  private final Sleeper sleeper;
 
   private Optional<Session> session = Optional.empty();
 
@@ -55,9 +58,9 @@ final class CloudConnection implements AutoCloseable {
     }
   }
 
-  CloudConnection(CloudBucket bucket, BackoffStrategy backoff) {
+  CloudConnection(CloudBucket bucket, Sleeper sleeper) {
     this.bucket = bucket;
-    this.backoff = backoff;
+    this.sleeper = sleeper;
   }
 
   /**
@@ -91,7 +94,7 @@ final class CloudConnection implements AutoCloseable {
           hasLoggedInAgain = true;
           close();
         } else if (e.isTemporary && attempt < RequestLimits.MAX_ATTEMPTS) {
-          Thread.sleep(backoff.computeDelay(attempt + 1));
+          sleeper.sleep(RequestLimits.BACKOFF.computeDelay(attempt + 1));
         } else {
           throw e;
         }

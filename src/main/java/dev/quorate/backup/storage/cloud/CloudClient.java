@@ -1,4 +1,4 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,9 +19,9 @@ interface CloudClient {
    *
    * @param files the time of the last change of each file, by its key
    * @param date the Date header of the response
-   * @param next the token for the next page
+   * @param next the token for the next page; empty on the last one
    */
-  record Page(Map<String, Instant> files, Optional<String> date, Optional<String> next) {}
+  record Page(Map<String, Instant> files, Optional<String> date, String next) {}
 
   /** Gets an access token, unless the client has a valid one or needs none. */
   void logIn() throws IOException, InterruptedException;
@@ -33,8 +33,12 @@ interface CloudClient {
 
   Optional<String> readChecksum(String key) throws IOException, InterruptedException;
 
-  /** Lists the files, but not the directories, that are directly below the prefix. */
-  Page list(String prefix, Optional<String> token) throws IOException, InterruptedException;
+  /**
+   * Lists the files, but not the directories, that are directly below the prefix.
+   *
+   * @param token empty for the first page
+   */
+  Page list(String prefix, String token) throws IOException, InterruptedException;
 
   /** Deletes a file if it exists. A missing container or bucket is an error. */
   void delete(String key) throws IOException, InterruptedException;

@@ -1,8 +1,9 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.quorate.backup.storage.ErrorResponse.Kind;
+import dev.quorate.backup.storage.ErrorPages;
+import dev.quorate.backup.storage.cloud.ErrorResponse.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -91,14 +92,14 @@ final class GcsClient implements CloudClient {
   }
 
   @Override
-  public Page list(String prefix, Optional<String> token) throws IOException, InterruptedException {
+  public Page list(String prefix, String token) throws IOException, InterruptedException {
     var query =
         "?prefix=%s&delimiter=%%2F&maxResults=%d&fields=%s%s"
             .formatted(
                 encode(prefix),
                 PAGE_SIZE,
                 encode("kind,nextPageToken,items(name,timeCreated)"),
-                token.map(next -> "&pageToken=" + encode(next)).orElse(""));
+                token.isEmpty() ? "" : "&pageToken=" + encode(token));
     var response = send(request(objectsUrl() + query));
     var json = readJson(response);
     // An unrelated server must not look like an empty bucket.
@@ -111,9 +112,7 @@ final class GcsClient implements CloudClient {
             files.put(
                 item.path("name").asText(), Instant.parse(item.path("timeCreated").asText())));
     return new Page(
-        files,
-        response.headers().firstValue("Date"),
-        Optional.ofNullable(json.path("nextPageToken").textValue()));
+        files, response.headers().firstValue("Date"), json.path("nextPageToken").asText(""));
   }
 
   @Override
@@ -135,7 +134,7 @@ final class GcsClient implements CloudClient {
       throw error;
     }
     // The file may be new, so the caller tries again.
-    if (list(key, Optional.empty()).files().containsKey(key)) {
+    if (list(key, "").files().containsKey(key)) {
       throw new IOException("the file is listed, but the response was HTTP 404");
     }
   }

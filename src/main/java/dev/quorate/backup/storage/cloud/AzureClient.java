@@ -1,4 +1,4 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.HttpHeaderName;
@@ -20,12 +20,14 @@ import com.azure.storage.blob.models.ListBlobsOptions;
 import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
+import dev.quorate.backup.storage.RequestLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,7 +50,7 @@ final class AzureClient implements CloudClient {
     credentials =
         bucket.secretDir().isPresent()
             ? AzureCredentials.fromSecret(account, secrets, bucket.describeSecret())
-            : AzureCredentials.fromWorkloadIdentity(System.getenv(), client, proxyLogin);
+            : AzureCredentials.fromWorkloadIdentity(client, proxyLogin);
     var builder =
         new BlobContainerClientBuilder()
             .endpoint("https://%s.blob.core.windows.net".formatted(account))
@@ -132,13 +134,15 @@ final class AzureClient implements CloudClient {
    * With a hierarchical namespace, a listing without a delimiter would show directories as files.
    */
   @Override
-  public Page list(String prefix, Optional<String> token) throws IOException {
+  public Page list(String prefix, String token) throws IOException {
     var pages =
         container.listBlobsByHierarchy(
             "/", new ListBlobsOptions().setPrefix(prefix).setMaxResultsPerPage(PAGE_SIZE), null);
     var page =
         call(() ->
-            token.map(pages::iterableByPage).orElseGet(pages::iterableByPage).iterator().next());
+            (token.isEmpty() ? pages.iterableByPage() : pages.iterableByPage(token))
+                .iterator()
+                .next());
     return new Page(
         page.getValue().stream()
             .filter(item -> !item.isPrefix())
@@ -146,7 +150,7 @@ final class AzureClient implements CloudClient {
                 Collectors.toMap(
                     BlobItem::getName, item -> item.getProperties().getLastModified().toInstant())),
         Optional.ofNullable(page.getHeaders().getValue(HttpHeaderName.DATE)),
-        Optional.ofNullable(page.getContinuationToken()));
+        Objects.requireNonNullElse(page.getContinuationToken(), ""));
   }
 
   /** The SDK's deleteIfExists would also ignore a missing container. */

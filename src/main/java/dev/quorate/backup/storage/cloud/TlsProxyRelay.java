@@ -1,5 +1,6 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
+import dev.quorate.backup.storage.RequestLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import com.azure.core.credential.AccessToken;
 import com.azure.core.credential.AzureSasCredential;
@@ -7,6 +7,7 @@ import com.azure.core.credential.TokenRequestContext;
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.HttpPipelineBuilder;
 import com.azure.core.http.policy.HttpPipelinePolicy;
+import com.azure.core.util.Configuration;
 import com.azure.identity.WorkloadIdentityCredentialBuilder;
 import com.azure.storage.blob.BlobContainerClientBuilder;
 import com.azure.storage.common.StorageSharedKeyCredential;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import reactor.core.publisher.Mono;
 
 /** The credentials for Azure: an account key, a SAS token, or the workload identity of the pod. */
@@ -77,20 +77,18 @@ interface AzureCredentials {
   }
 
   /**
-   * Exchanges the token of the pod's ServiceAccount.
-   *
-   * @param environment has the variables that Azure's webhook adds to a pod
+   * Exchanges the token of the pod's ServiceAccount, with the variables that Azure's webhook adds.
    */
-  static AzureCredentials fromWorkloadIdentity(
-      Map<String, String> environment, HttpClient client, HttpPipelinePolicy proxyLogin)
+  static AzureCredentials fromWorkloadIdentity(HttpClient client, HttpPipelinePolicy proxyLogin)
       throws IOException {
+    var environment = Configuration.getGlobalConfiguration();
     for (var name :
         List.of(
             "AZURE_FEDERATED_TOKEN_FILE",
             "AZURE_AUTHORITY_HOST",
             "AZURE_TENANT_ID",
             "AZURE_CLIENT_ID")) {
-      if (environment.getOrDefault(name, "").isEmpty()) {
+      if (environment.get(name, "").isEmpty()) {
         throw new IOException(
             ("this pod has no workload identity, because %s is not set; enable Microsoft Entra Workload ID in the cluster, annotate the pod's"
                     + " ServiceAccount with azure.workload.identity/client-id and delete the pod, or set azure.secretName")

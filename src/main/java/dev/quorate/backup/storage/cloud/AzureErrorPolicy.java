@@ -1,11 +1,12 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpPipelineCallContext;
 import com.azure.core.http.HttpPipelineNextPolicy;
 import com.azure.core.http.HttpResponse;
 import com.azure.core.http.policy.HttpPipelinePolicy;
-import dev.quorate.backup.storage.ErrorResponse.Kind;
+import dev.quorate.backup.storage.ErrorPages;
+import dev.quorate.backup.storage.cloud.ErrorResponse.Kind;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,8 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
+import dev.quorate.backup.storage.HttpProxy;
+import dev.quorate.backup.storage.PrivateCaTrust;
+import dev.quorate.backup.storage.RequestLimits;
 import dev.quorate.model.ResourceKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -8,6 +11,7 @@ import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -32,12 +36,13 @@ record CloudHttp(SSLContext tls, Optional<HttpProxy.Access> proxy, Optional<TlsP
 
   private static SSLContext createTlsContext(CloudBucket bucket, CloudBucket.Secrets secrets)
       throws IOException {
-    var trust =
-        PrivateCaTrust.find(
-            bucket.vendor().field(), secrets.find(ResourceKeys.TLS_CA), secrets.proxy());
+    var cas = new TreeMap<>(secrets.proxy().map(HttpProxy.Access::cas).orElse(Map.of()));
+    secrets
+        .find(ResourceKeys.TLS_CA)
+        .ifPresent(pem -> cas.put(PrivateCaTrust.describeCa(bucket.vendor().field()), pem));
     try {
       var context = SSLContext.getInstance("TLS");
-      context.init(null, trust.orElse(null), null);
+      context.init(null, cas.isEmpty() ? null : PrivateCaTrust.withAdditionalCas(cas), null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("cannot set up TLS: " + e.getMessage(), e);

@@ -1,9 +1,10 @@
-package dev.quorate.backup.storage;
+package dev.quorate.backup.storage.cloud;
 
 import com.google.api.client.http.HttpTransport;
 import com.google.auth.oauth2.ComputeEngineCredentials;
 import com.google.auth.oauth2.GoogleCredentials;
 import com.google.auth.oauth2.ServiceAccountCredentials;
+import dev.quorate.backup.storage.ErrorPages;
 import dev.quorate.model.CloudVendor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package dev.quorate.ensemble.validation.rule;
 
-import static dev.quorate.ensemble.validation.rule.BackupStorageRules.checkObjectName;
-import static dev.quorate.ensemble.validation.rule.BackupStorageRules.stripped;
-
 import dev.quorate.api.ProxySpec;
+import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorageType;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Validates the endpoint and the proxy, which all kinds of object storage have. */
-final class StorageUrlRules {
+/** Validates the fields that several kinds of backup storage have. */
+final class StorageFieldRules {
+  private static final Pattern OBJECT_NAME =
+      Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final String HOST = "(?:[A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]+])";
   private static final Pattern ENDPOINT =
       Pattern.compile(
@@ -19,7 +19,20 @@ final class StorageUrlRules {
       Pattern.compile("https?://" + HOST + ":(?<port>[1-9][0-9]{0,4})/?");
   private static final int MAX_PORT = 65_535;
 
-  private StorageUrlRules() {}
+  private StorageFieldRules() {}
+
+  static void checkObjectName(String field, String name, ValidationReport report) {
+    if (name != null && !OBJECT_NAME.matcher(name.strip()).matches()) {
+      report.reject(
+          field,
+          MessageValues.quote(name) + " is not a valid object name",
+          "use lowercase letters, digits, dashes and dots");
+    }
+  }
+
+  static Optional<String> stripped(String value) {
+    return Optional.ofNullable(value).map(String::strip);
+  }
 
   /** A few services have a path, but one that contains the bucket is the URL of the bucket. */
   static boolean isValidEndpoint(String endpoint, String bucket) {
