@@ -104,10 +104,7 @@ class CloudRestoreE2E {
   /** The schedule is due in the next minute. Its Secret arrives after it, as with a GitOps tool. */
   private void startSchedule(CloudEmulator emulator) {
     var due = Instant.now().plusSeconds(65).atZone(ZoneOffset.UTC);
-    env.zk()
-        .apply(
-            "{apiVersion: v1, kind: Secret, metadata: {name: backup-key}, stringData: {key: %s}}"
-                .formatted(TestBucket.KEY));
+    kubectl("create", "secret", "generic", "backup-key", "--from-literal=key=" + TestBucket.KEY);
     env.zk()
         .apply(
             """

@@ -237,7 +237,7 @@ public final class CloudEmulator implements AutoCloseable {
 
   /** Returns the manifest of that Secret. */
   public String secretManifest(String name) {
-    return "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: %s}"
+    return "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: %s\n"
         .formatted(name, new JsonMapper().valueToTree(secret()));
   }
 
