@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,7 +44,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Validates every YAML block and every {@code kubectl patch zkc} command of the documentation
  * against the CRDs, the operator's validation or the Helm charts. CONTRIBUTING.md describes the
- * four kinds of YAML blocks.
+ * four kinds of YAML blocks. The patches of runbooks and quick answers must also fit the production
+ * example.
  */
 @Tag("slow")
 class DocumentationExamplesTest {
@@ -55,6 +57,20 @@ class DocumentationExamplesTest {
   private static final Pattern OTHER_SOFTWARE = Pattern.compile("# For [^:\n]+: \\S+");
   private static final Pattern PATCH =
       Pattern.compile("kubectl patch zkc[^'`]*--type[= ]merge[^'`]*'(\\{[^']*)'");
+
+  private static final Pattern ANY_PATCH = Pattern.compile("kubectl patch zkc[^'`]*'([^']*)'");
+  private static final Path QUICK_ANSWERS = Path.of("docs/how-to/README.md");
+
+  /** What a reader of the production example would enter for each placeholder. */
+  private static final Map<String, String> PLACEHOLDERS =
+      Map.of(
+          "<memory>", "8Gi",
+          "<bytes>", "83886080",
+          "<ticks>", "60",
+          "<limit>", "500",
+          "<size>", "200Gi",
+          "<max-size>", "400Gi",
+          "<version>", "3.9.5");
 
   /** The smallest valid spec of each kind. Parts of a resource are merged into it. */
   private static final Map<String, String> MINIMAL_SPECS =
@@ -133,14 +149,70 @@ class DocumentationExamplesTest {
     if (patch.contains("\"log\"")) {
       merge(cluster, YAML.readTree("spec: {storage: {log: {size: 1Gi}}}"));
     }
-    // Runbooks leave a value open if a fixed one could be lower than the reader's current value.
-    validateMerged(
-        cluster,
-        patch
-            .replace("<memory>", "4Gi")
-            .replace("<bytes>", "83886080")
-            .replace("<ticks>", "30")
-            .replace("<limit>", "500"));
+    validateMerged(cluster, fillPlaceholders(patch));
+  }
+
+  /** Returns the patches that readers paste without reading a guide. */
+  static Stream<Named<String>> pastedPatches() throws IOException {
+    var patches = Stream.<Named<String>>builder();
+    for (Path page : DocumentationPages.all()) {
+      if (page.equals(QUICK_ANSWERS)
+          || page.startsWith("docs/runbooks")
+          || page.startsWith("docs/troubleshooting")) {
+        ANY_PATCH
+            .matcher(Files.readString(page))
+            .results()
+            .forEach(patch -> patches.add(Named.of(page + " " + patch.group(1), patch.group(1))));
+      }
+    }
+    return patches.build();
+  }
+
+  @ParameterizedTest
+  @MethodSource("pastedPatches")
+  void pastedPatchFitsTheProductionExample(String patch) throws IOException {
+    assertThat(patch)
+        .as("a merge patch, because a JSON patch fails if the example lacks its path")
+        .startsWith("{")
+        .as("a placeholder, because a fixed number can be at or below the reader's current value")
+        .doesNotContainPattern(":\\s*\"?\\d");
+
+    validateMerged(productionExample(), fillPlaceholders(patch));
+  }
+
+  @Test
+  void sizeAboveTheMaxSizeOfTheProductionExampleIsDetected() {
+    assertThatThrownBy(
+            () -> validateMerged(productionExample(), "spec: {storage: {data: {size: 200Gi}}}"))
+        .hasMessageContaining("maxSize");
+  }
+
+  @Test
+  void quickAnswersLockOutNoClient() throws IOException {
+    var rows = Files.readAllLines(QUICK_ANSWERS);
+
+    assertThat(productionExample().at("/spec/tls/clients").asText()).isEqualTo("Required");
+    assertThat(rows)
+        .filteredOn(row -> row.contains(":2181"))
+        .filteredOn(row -> row.startsWith("|"))
+        .as("the production example rejects plaintext sessions")
+        .isNotEmpty()
+        .allMatch(row -> row.contains(":2281"));
+    assertThat(rows)
+        .filteredOn(row -> row.contains("clients: Required"))
+        .as("a running ensemble must accept TLS before it requires it")
+        .isNotEmpty()
+        .allMatch(row -> row.contains("`Accepted`"));
+  }
+
+  private static ObjectNode productionExample() throws IOException {
+    return (ObjectNode) YAML.readTree(Path.of("deploy/examples/production/cluster.yaml").toFile());
+  }
+
+  private static String fillPlaceholders(String patch) {
+    return Pattern.compile("<[a-z-]+>")
+        .matcher(patch)
+        .replaceAll(found -> PLACEHOLDERS.getOrDefault(found.group(), found.group()));
   }
 
   @ParameterizedTest

@@ -17,13 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every answer in the table of docs/how-to/README.md exactly as written and checks the result.
- * All changes that restart members are requested together, so that members restart only once.
+ * Runs every answer in the table of docs/how-to/README.md as written, with values for its
+ * placeholders, and checks the result. All changes that restart members are requested together, so
+ * that members restart only once.
  */
 @Tag("cli")
 class CommonTasksIT extends EnsembleTestBase {
-  /** A release that the build provides, and that is older than the one in the table. */
   private static final String INITIAL_VERSION = "3.9.5";
+  private static final String NEW_VERSION = "3.9.6";
 
   @TempDir private Path folder;
 
@@ -95,10 +96,6 @@ class CommonTasksIT extends EnsembleTestBase {
   /** Waits until the column for {@code status.version} shows the version. */
   private void awaitReportedVersion(String version) {
     awaitText("kubectl get zkc zk", " " + version + " ");
-  }
-
-  private static String versionIn(String command) {
-    return command.replaceAll(".*\"version\":\"([0-9.]+)\".*", "$1");
   }
 
   private void addConnectionChecks() {
@@ -204,11 +201,10 @@ class CommonTasksIT extends EnsembleTestBase {
     addCheck(
         "Upgrade or downgrade ZooKeeper",
         row -> {
-          assertThat(versionIn(row.command())).isNotEqualTo(INITIAL_VERSION);
           awaitReportedVersion(INITIAL_VERSION);
-          shell.runOrFail(row.command());
+          shell.runOrFail(row.command().replace("<version>", NEW_VERSION));
         },
-        row -> awaitReportedVersion(versionIn(row.command())));
+        _ -> awaitReportedVersion(NEW_VERSION));
     addCheck(
         "Start a rolling restart",
         row -> {
@@ -248,7 +244,8 @@ class CommonTasksIT extends EnsembleTestBase {
                 .contains("Quorate already manages zk in namespace default"));
     addCheck(
         "Resize the PVCs",
-        row -> shell.runOrFail(row.command()),
+        row ->
+            shell.runOrFail(row.command().replace("<size>", "20Gi").replace("<max-size>", "40Gi")),
         _ -> awaitText("kubectl get pvc data-zk-0", "20Gi"));
     addCheck(
         "Back up every night, and restore",

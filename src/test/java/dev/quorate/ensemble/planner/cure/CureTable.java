@@ -75,7 +75,12 @@ final class CureTable {
           cure("DiskFilling", "{config: {autopurge.snapRetainCount: 3}}", ofAll(SERVING))
               .from("{config: {autopurge.snapRetainCount: 100}}"),
           cure("DiskFull", LARGER_VOLUME, ofAnyVoters(DISK_FULL)).then(startsWith("grow data-zk-")),
-          notApplicable("DiskHangs", "spec.storage.log", "the field only tells which path to test"),
+          cure(
+                  "DiskFull",
+                  "{storage: {data: {size: 200Gi, maxSize: 400Gi}}}",
+                  ofAnyVoters(DISK_FULL))
+              .from("{storage: {data: {maxSize: 100Gi}}}")
+              .then(startsWith("grow data-zk-")),
           cure("FewVoters", "{replicas: 3}", ofOnlyVoter(SERVING)).then(startsWith("make 3 pods")),
           cure(
               "FewVoters",
