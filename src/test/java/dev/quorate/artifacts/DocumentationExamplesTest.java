@@ -67,6 +67,7 @@ class DocumentationExamplesTest {
           "<memory>", "8Gi",
           "<bytes>", "83886080",
           "<ticks>", "60",
+          "<sync-ticks>", "10",
           "<limit>", "500",
           "<size>", "200Gi",
           "<max-size>", "400Gi",
