@@ -101,8 +101,9 @@ class GuideExamplesE2E extends WorkersTestBase {
       zk.apply(storedIn(store, backup.get(1)));
       kubectl(
           "wait", "--for=condition=LogStored", "--timeout=3m", "zookeeperbackupschedule/nightly");
-      zk.apply(storedIn(store, backup.get(2)));
-      reader.run(backup.get(3).text());
+      reader.run(backup.get(2).text());
+      zk.apply(storedIn(store, backup.get(3)));
+      reader.run(backup.get(4).text());
       kubectlZk("shell", "zk", "create", "/after-the-backup");
 
       var output =

@@ -19,9 +19,11 @@ final class GuideReader {
     run("kubectl config set-context --current --namespace=" + namespace);
   }
 
-  /** Returns the code blocks of a guide, such as {@code scale}, in their order. */
+  /** Returns the code blocks of a guide, such as {@code scale}, in their order, without output. */
   static List<CodeBlock> examples(String guide) {
-    return CodeBlock.readAll(GUIDES.resolve(guide + ".md"));
+    return CodeBlock.readAll(GUIDES.resolve(guide + ".md")).stream()
+        .filter(block -> !block.language().equals("text"))
+        .toList();
   }
 
   /** Returns the code block of a guide that contains this text. */
