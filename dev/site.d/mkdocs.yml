@@ -81,7 +81,9 @@ nav:
       - Operator settings: docs/reference/operator-settings.md
       - RBAC permissions: docs/reference/rbac.md
       - Tenant isolation and revocations: docs/reference/tenants.md
+      - Backup formats and limits: docs/reference/backups.md
       - Metrics: docs/reference/metrics.md
+      - Webhook payload: docs/reference/webhook.md
       - Maturity, versions and CVEs: docs/reference/compatibility.md
       - Performance: docs/reference/performance.md
       - Helm values:

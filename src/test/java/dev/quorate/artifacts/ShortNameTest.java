@@ -23,6 +23,7 @@ class ShortNameTest {
           "kubectl\\b(?! zk\\b)[^`\\n]*?"
               + "\\b(get|describe|explain|patch|edit|delete|annotate|label|scale|wait)\\b"
               + "((?! zkc\\b)[^`\\n])*?"
+              + "(?<!statefulset)"
               + "( (zk|zookeeperclusters?)(?!\\.zookeeper\\.)(?=[ ,`.]|$)| (zk|zookeeperclusters?)/)");
 
   private static final List<String> USER_FACING_PATHS =
@@ -59,6 +60,7 @@ class ShortNameTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "kubectl -n ns patch statefulset zk",
         "kubectl get zkc zk",
         "kubectl zk status zk",
         "kubectl rollout restart statefulset/zk",

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.adopt.source.Sources;
 import dev.quorate.cli.text.ColorMode;
+import dev.quorate.testing.GeneratedBlock;
 import dev.quorate.testing.SourceKind;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +35,15 @@ class SourceLayoutTest {
     assertThat(screen(Sources.of(kind).check()))
         .contains("Layout: recognized")
         .doesNotContain("does not recognize");
+  }
+
+  @Test
+  void migrationGuideShowsTheCurrentOutput() throws IOException {
+    var screen = new AdoptionScreen(Sources.of(SourceKind.BITNAMI).check(), ColorMode.PLAIN);
+    var beginning = screen.lines().stream().takeWhile(line -> !line.equals("Warnings")).toList();
+
+    new GeneratedBlock(Path.of("docs/how-to/migrate.md"), "adopt-check")
+        .assertUpToDate("```text\n" + String.join("\n", beginning) + "```", getClass());
   }
 
   @Test

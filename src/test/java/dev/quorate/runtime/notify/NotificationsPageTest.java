@@ -37,7 +37,7 @@ class NotificationsPageTest {
   void pageShowsTheActualPayload() throws IOException {
     var body = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(json(MEMBER_EVENT));
 
-    new GeneratedBlock(Path.of("docs/how-to/monitoring.md"), "body")
+    new GeneratedBlock(Path.of("docs/reference/webhook.md"), "body")
         .assertUpToDate("```json\n%s\n```".formatted(body), getClass());
   }
 

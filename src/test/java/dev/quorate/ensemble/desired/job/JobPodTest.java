@@ -176,7 +176,7 @@ class JobPodTest {
   @Test
   void manualListsTheInheritedFields() throws IOException {
     var rows =
-        Files.readAllLines(Path.of("docs/how-to/backup.md")).stream()
+        Files.readAllLines(Path.of("docs/reference/backups.md")).stream()
             .filter(line -> line.startsWith("| `") && line.contains("| Inherited"))
             .toList();
 

@@ -236,6 +236,14 @@ final class CureTable {
               ofAnyVoters(NO_IMAGE)),
           cure("member-startup", "{pod: {resources: null}, jvm: null}", ofAnyVoters(UNSCHEDULABLE))
               .from(MORE_MEMORY),
+          notApplicable(
+              "member-startup",
+              "spec.storage.retention.whenDeleted",
+              "the page only asks to check it before a deletion"),
+          notApplicable(
+              "stuck-changes",
+              "spec.match.labelSelector.matchExpressions",
+              "the field belongs to Gatekeeper"),
           cure("stuck-changes", NO_JVM_OPTION, ofFollower(CRASHING)).from(JVM_OPTION),
           cure("stuck-changes", "{config: {snapCount: 5000}}", ofFollower(UNRESPONSIVE))
               .then(DELETE_THE_POD),
