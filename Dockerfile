@@ -3,6 +3,8 @@
 FROM docker.io/library/eclipse-temurin:25-jdk-noble AS build
 WORKDIR /source
 COPY . .
+# The wrapper downloads Maven from a rate-limited server, and has neither a timeout nor retries.
+RUN for pause in 0 20 60 120; do sleep "$pause"; timeout 300 ./mvnw --version && exit; done; exit 1
 # Writes a minimal Java runtime, the jars and an ahead-of-time (AOT) cache from a training run to target/image.
 RUN ./mvnw --batch-mode --no-transfer-progress -Pimage -Djib.skip package
 

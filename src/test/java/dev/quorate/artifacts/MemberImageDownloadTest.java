@@ -73,6 +73,13 @@ class MemberImageDownloadTest {
     assertThat(target.resolve("apache-zookeeper-3.9.7-bin/bin/zkServer.sh")).exists();
   }
 
+  @Test
+  void releaseThatTheFirstMirrorLacksComesFromTheSecond() throws Exception {
+    var command = "QUORATE_APACHE_MIRROR=\"file://$PWD/empty file://$PWD\" '%s' 3.9.7 '%s'";
+
+    assertThat(run(command.formatted(SCRIPT, target))).contains("Verified").endsWith("exit 0");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "3.8.7, does not match its SHA-512 checksum",
