@@ -2553,8 +2553,9 @@ spec:
               image:
                 description: 'Container image of the members, with a tag or digest.
                   It must contain the ZooKeeper version in spec.version, its zkServer.sh,
-                  bash and standard shell tools. Default: docker.io/library/zookeeper:<version>.
-                  Changing this field causes a rolling restart.'
+                  bash and standard shell tools. Default: docker.io/library/zookeeper:<version>,
+                  or the Quorate release''s image of a version that has no official
+                  image. Changing this field causes a rolling restart.'
                 maxLength: 512
                 minLength: 1
                 type: string

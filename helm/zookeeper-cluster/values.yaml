@@ -75,7 +75,7 @@ test:
   # -- Enables helm test, which starts a pod that creates, reads and deletes an ephemeral znode. The test is repeated as
   # each user in users that owns an entry in znodes.
   enabled: true
-  # -- Image of the test pod. If empty, spec.image is used, or else the official ZooKeeper image of spec.version.
+  # -- Image of the test pod. If empty, spec.image is used, or else the built-in default image of spec.version.
   image: ""
   # -- Seconds that the test waits for a connection.
   timeoutSeconds: 60

@@ -44,7 +44,8 @@ public record ZookeeperClusterSpec(
             "Container image of the members, with a tag or digest. It must contain the"
                 + " ZooKeeper version in spec.version, its zkServer.sh, bash and standard shell"
                 + " tools. Default:"
-                + " docker.io/library/zookeeper:<version>.")
+                + " docker.io/library/zookeeper:<version>, or the Quorate release's image of a version"
+                + " that has no official image.")
         @Size(min = 1, max = 512)
         @ValidationRule(
             value =

@@ -9,6 +9,7 @@ import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.ensemble.certificate.ExternalServerCertificate;
 import dev.quorate.ensemble.certificate.MemberCredentials;
 import dev.quorate.ensemble.validation.AuthMapper;
+import dev.quorate.ensemble.validation.context.ReleaseImages;
 import dev.quorate.model.SecretData;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -64,7 +65,9 @@ final class SecurityBlockers {
   /** The first restarted member could not pull the default image. */
   static Optional<String> findMissingImage(SourceEnsemble source, AdoptionManifest manifest) {
     var spec = manifest.resource().getSpec();
-    if (source.credentials().kerberos().isEmpty() || spec.image() != null) {
+    if (source.credentials().kerberos().isEmpty()
+        || spec.image() != null
+        || ReleaseImages.shipped().containsKey(spec.version())) {
       return Optional.empty();
     }
     return Optional.of(

@@ -32,7 +32,8 @@ enum Setting {
       "docker.io/library/zookeeper",
       "an image name without a tag",
       "ZooKeeper image repository for clusters that do not set spec.image. The tag is"
-          + " spec.version."),
+          + " spec.version. With the default, a release uses its own image for a version that has no"
+          + " official image."),
   IMAGES(
       "",
       "comma-separated version=image pairs",

@@ -49,7 +49,7 @@ class AcceptedSpecTest {
   private static Optional<ConfigMap> recordOf(String spec) {
     var plan =
         new AcceptedSpec(cluster(spec), Optional.empty())
-            .recordIn(plan(Ensembles.three()), Ensembles.three());
+            .recordIn(plan(Ensembles.three()), Ensembles.three(), OperatorDefaults.builtIn());
     return Optional.of((ConfigMap) ((Action.Apply) plan.actions().getFirst()).desired());
   }
 
@@ -125,7 +125,9 @@ class AcceptedSpecTest {
     stored.orElseThrow().getMetadata().setLabels(Map.of());
     var plan = plan(Ensembles.three());
     assertThat(inEffect(cluster(TYPO), stored)).contains(ensemble(""));
-    assertThat(new AcceptedSpec(cluster(""), stored).recordIn(plan, Ensembles.three()))
+    assertThat(
+            new AcceptedSpec(cluster(""), stored)
+                .recordIn(plan, Ensembles.three(), OperatorDefaults.builtIn()))
         .isEqualTo(plan);
   }
 
@@ -134,7 +136,7 @@ class AcceptedSpecTest {
     var paused = Ensembles.of(3).paused().build();
     assertThat(
             new AcceptedSpec(cluster(""), Optional.empty())
-                .recordIn(plan(paused), paused)
+                .recordIn(plan(paused), paused, OperatorDefaults.builtIn())
                 .actions())
         .isEmpty();
   }
