@@ -1,15 +1,39 @@
 # Publishes a tag such as v1.0.0: the images, the charts and the other files from dev/release, with signatures and provenance.
 # Two runners build the release, and it is published only if their files are identical.
 # docs/install/air-gapped.md explains how to verify it.
+# A manual run is a rehearsal: it builds, scans and tests the release, and publishes nothing. After a failure in the job
+# "publish", use "Re-run failed jobs", which keeps the files that were built.
 name: Release
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
+    inputs:
+      tag:
+        description: Tag to rehearse, such as v1.0.0. It does not have to exist.
+        required: true
 permissions:
   contents: read
+env:
+  TAG: ${{ inputs.tag || github.ref_name }}
 jobs:
+  preflight:
+    name: Check the repository and the commit
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      actions: read
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: dev/release.d/preflight "${TAG#v}" "$GITHUB_REPOSITORY"
+        env:
+          GH_TOKEN: ${{ github.token }}
   resolve:
     name: Resolve the base images and the previous release
+    needs: preflight
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
@@ -58,9 +82,9 @@ jobs:
       - run: |
           previous_index=()
           [[ -z $PREVIOUS ]] || previous_index=(--previous-index "$RUNNER_TEMP/index.yaml")
-          dev/release "${GITHUB_REF_NAME#v}" --image "ghcr.io/${GITHUB_REPOSITORY,,}" --base "$BASE" "${previous_index[@]}" \
+          dev/release "${TAG#v}" --image "ghcr.io/${GITHUB_REPOSITORY,,}" --base "$BASE" "${previous_index[@]}" \
             --member-base "$MEMBER_BASE" --charts "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts" \
-            --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+            --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$TAG"
         env:
           BASE: ${{ needs.resolve.outputs.image }}
           MEMBER_BASE: ${{ needs.resolve.outputs.member-image }}
@@ -73,6 +97,17 @@ jobs:
           name: ${{ matrix.machine }}
           path: target/release
           compression-level: 0
+          overwrite: true
+  compare:
+    name: Require identical files from both builds
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          path: target
+      - run: diff -rq target/first target/second || { echo "::error::The build is not reproducible, because these files differ." && exit 1; }
   test:
     name: Start and scan the images
     needs: build
@@ -93,11 +128,11 @@ jobs:
       - name: Scan the operator images, the member images and the SBOM
         run: |
           images=(target/release/{quorate,zookeeper}-image-*.tar)
-          PATH=$PATH:$CONDA/bin dev/release.d/scan "${images[@]/#/docker-archive:}" "sbom:target/release/quorate-${GITHUB_REF_NAME#v}.cdx.json"
+          PATH=$PATH:$CONDA/bin dev/release.d/scan "${images[@]/#/docker-archive:}" "sbom:target/release/quorate-${TAG#v}.cdx.json"
       - name: Form an ensemble with the amd64 image
         run: |
           sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw -Pimage-test verify -Dtest=none -Dit.test='OperatorImageIT#operatorImageBringsUpAnEnsemble' \
-            -Dfailsafe.failIfNoSpecifiedTests=true -Dquorate.image="target/release/quorate-image-${GITHUB_REF_NAME#v}-linux-amd64.tar"
+            -Dfailsafe.failIfNoSpecifiedTests=true -Dquorate.image="target/release/quorate-image-${TAG#v}-linux-amd64.tar"
   member-image:
     name: Run ensembles with a member image
     needs: build
@@ -119,17 +154,17 @@ jobs:
         env:
           KIND: sigs.k8s.io/kind@v0.30.0
       - run: |
-          archive=$(echo target/release/zookeeper-image-3.9.*-linux-amd64.tar)
+          archive=$(printf '%s\n' target/release/zookeeper-image-3.9.*-linux-amd64.tar | sort -V | tail -n 1)
           image=$(tar -xOf "$archive" manifest.json | jq -r '.[0].RepoTags[0]')
           PATH=$(go env GOPATH)/bin:$PATH QUORATE_NODE_IMAGES=$archive \
             dev/kind -Dtest=none -Dit.test=EnsembleLifecycleE2E -Dquorate.member.image="$image"
   publish:
     name: Sign and publish
-    needs: [test, member-image]
+    needs: [compare, test, member-image]
+    if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
-      actions: read
       attestations: write
       contents: write
       id-token: write
@@ -139,18 +174,13 @@ jobs:
       CRANE: github.com/google/go-containerregistry/cmd/crane@v0.22.1
       GH_TOKEN: ${{ github.token }}
     steps:
-      - name: Require a successful CI run for this commit
-        run: |
-          successful_runs=$(gh run list --repo "$GITHUB_REPOSITORY" --workflow ci.yaml --commit "$GITHUB_SHA" --status success --json databaseId --jq length)
-          ((successful_runs > 0))
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
-          path: target
-      - name: Require identical files from both builds
-        run: diff -r target/first target/second
+          name: first
+          path: target/first
       - name: Install cosign and crane
         run: |
           go install "$COSIGN"
@@ -160,17 +190,19 @@ jobs:
         id: push
         run: |
           crane auth login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          dev/release.d/push target/first >"$RUNNER_TEMP/images"
-          image=$(head -n 1 "$RUNNER_TEMP/images")
+          dev/release.d/push target/first >"$RUNNER_TEMP/packages"
+          image=$(head -n 1 "$RUNNER_TEMP/packages")
           echo "name=${image%@*}" >>"$GITHUB_OUTPUT"
           echo "digest=${image#*@}" >>"$GITHUB_OUTPUT"
-          xargs -n 1 cosign sign --yes --recursive <"$RUNNER_TEMP/images"
+          xargs -n 1 cosign sign --yes --recursive <"$RUNNER_TEMP/packages"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           charts=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts
-          version=${GITHUB_REF_NAME#v}
+          version=${TAG#v}
           for chart in target/first/*.tgz; do
             helm push "$chart" "oci://$charts"
-            cosign sign --yes "$(crane digest --full-ref "$charts/$(basename "$chart" "-$version.tgz"):$version")"
+            pushed=$(crane digest --full-ref "$charts/$(basename "$chart" "-$version.tgz"):$version")
+            cosign sign --yes "$pushed"
+            echo "$pushed" >>"$RUNNER_TEMP/packages"
           done
           cosign sign-blob --yes --bundle target/first/SHA256SUMS.sigstore.json target/first/SHA256SUMS
       - uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
@@ -181,9 +213,7 @@ jobs:
       - uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
         with:
           subject-checksums: target/first/SHA256SUMS
+      - name: Require that anybody can pull the images and charts
+        run: xargs dev/release.d/check-public <"$RUNNER_TEMP/packages"
       - name: Create the GitHub release
-        run: |
-          prerelease=()
-          [[ $GITHUB_REF_NAME != *-* ]] || prerelease=(--prerelease)
-          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --title "Quorate ${GITHUB_REF_NAME#v}" \
-            --notes-file target/first/release-notes.md "${prerelease[@]}" target/first/*
+        run: dev/release.d/create-release "${TAG#v}" "$GITHUB_REPOSITORY" target/first

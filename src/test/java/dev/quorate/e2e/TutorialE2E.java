@@ -57,7 +57,8 @@ class TutorialE2E {
     for (CodeBlock block : CodeBlock.readAll(TUTORIAL)) {
       switch (block.language()) {
         case "yaml" -> save(block);
-        case "sh" -> output = block.text().startsWith("kind ") ? "" : run(block.text());
+        case "sh" ->
+            output = block.text().startsWith("kind ") ? "" : run(withLocalChart(block.text()));
         default ->
             assertThat(stableLines(output))
                 .as("the output for %s", block)
@@ -66,6 +67,11 @@ class TutorialE2E {
     }
     assertThat(output).as("the tutorial ends with the deletion of the kind cluster").isEmpty();
     assertThat(cluster.kubectl("-n", NAMESPACE, "get", "zkc,pvc", "-o", "name")).isEmpty();
+  }
+
+  /** Once a release is prepared, the page names its chart, which is not the code under test. */
+  private static String withLocalChart(String commands) {
+    return commands.replaceAll("oci://\\S+/quorate --version \\S+", "./helm/quorate");
   }
 
   private void save(CodeBlock block) throws IOException {
