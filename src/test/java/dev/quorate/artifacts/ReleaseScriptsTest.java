@@ -76,6 +76,8 @@ class ReleaseScriptsTest {
     assertThat(Files.readString(copy.resolve("docs/install/air-gapped.md")))
         .contains("cosign verify ghcr.io/janedoe/quorate:7.1.0")
         .contains("'(?i)^https://github.com/JaneDoe/Quorate/'");
+    assertThat(Files.readString(copy.resolve("docs/runbooks/QuorateNamespaceMissing.md")))
+        .contains("charts/quorate --namespace ", "--version <installed-version>");
     assertThat(Files.readAllLines(copy.resolve("CHANGELOG.md"))).contains("## 7.1.0");
   }
 
