@@ -34,6 +34,7 @@ class SteadyStateIT extends EnsembleTestBase {
 
   /** A discovery request has neither a resource nor a name. */
   private static final String API_DISCOVERY = "get  ";
+  private static final String REVOCATIONS_READ = "get secrets zk-revoked-users";
 
   private static final int APPLIES_BY_KUBECTL = 5;
   private static final int OPERATOR_RESTARTS = Integer.getInteger("quorate.rest.operators", 4);
@@ -119,7 +120,12 @@ class SteadyStateIT extends EnsembleTestBase {
       cluster.awaitReconciles(1);
     }
     cluster.awaitReconciles(SETTLE_RECONCILES);
-    assertThat(requestsSince(start))
+    var requests = requestsSince(start);
+    assertThat(Collections.frequency(requests, REVOCATIONS_READ))
+        .as("each operator compares the record of revocations with its copy at most once")
+        .isLessThanOrEqualTo(OPERATOR_RESTARTS);
+    assertThat(requests)
+        .filteredOn(request -> !request.equals(REVOCATIONS_READ))
         .as("each operator asks once whether it runs on OpenShift")
         .isEqualTo(Collections.nCopies(OPERATOR_RESTARTS, API_DISCOVERY));
   }
