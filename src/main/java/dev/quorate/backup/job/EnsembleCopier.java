@@ -125,7 +125,7 @@ record EnsembleCopier(
     var observed = observe(dataDir, false);
     try (var _ = new BackupProgress(BackupStep.LOAD, () -> observed.getNodeCount() + " znodes")) {
       if (observed.isExact()) {
-        return Optional.of(new Copy(observed::writeBackup, now()));
+        return Optional.of(new Copy(file -> writeAndRelease(observed, file), now()));
       }
     }
     LOG.info(
@@ -133,6 +133,14 @@ record EnsembleCopier(
     observed.clear(); // The heap has room for one tree only.
     Directories.deleteRecursively(dataDir);
     return Optional.empty();
+  }
+
+  /** A garbage collection during the upload would otherwise move the tree, and enlarge the heap. */
+  private static DataSummary writeAndRelease(ObservedDatabase observed, Path file)
+      throws IOException {
+    var summary = observed.writeBackup(file);
+    observed.clear();
+    return summary;
   }
 
   /**
