@@ -34,6 +34,7 @@ class SteadyStateIT extends EnsembleTestBase {
 
   /** A discovery request has neither a resource nor a name. */
   private static final String API_DISCOVERY = "get  ";
+
   private static final String REVOCATIONS_READ = "get secrets zk-revoked-users";
 
   private static final int APPLIES_BY_KUBECTL = 5;

@@ -32,7 +32,8 @@ public final class BackupProgram {
             "/opt/quorate/bin/java",
             "-XX:+UseSerialGC",
             "-XX:MaxRAMPercentage=75",
-            // Otherwise loading a storage's classes causes a full collection, which enlarges the heap.
+            // Otherwise loading a storage's classes causes a full collection, which enlarges the
+            // heap.
             "-XX:MetaspaceSize=128m",
             "-XX:+ExitOnOutOfMemoryError",
             // Otherwise Netty and Snappy cause JVM warnings in the log.
