@@ -33,9 +33,9 @@ final class GcsTokenTransport extends HttpTransport {
     var request = HttpRequest.newBuilder(URI.create(url)).timeout(RequestLimits.TIMEOUT);
     proxyHeaders.forEach(request::header);
     return new LowLevelHttpRequest() {
-      /** The response must not be compressed. */
       @Override
       public void addHeader(String name, String value) {
+        // The response must not be compressed.
         if (!name.equalsIgnoreCase("Accept-Encoding")) {
           request.header(name, value);
         }
