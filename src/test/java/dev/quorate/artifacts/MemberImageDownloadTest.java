@@ -75,9 +75,10 @@ class MemberImageDownloadTest {
 
   @Test
   void releaseThatTheFirstMirrorLacksComesFromTheSecond() throws Exception {
-    var command = "QUORATE_APACHE_MIRROR=\"file://$PWD/empty file://$PWD\" '%s' 3.9.7 '%s'";
+    var mirrors = "QUORATE_APACHE_MIRROR=\"file://$PWD/empty file://$PWD\"";
+    var command = "%s '%s' 3.9.7 '%s'".formatted(mirrors, SCRIPT, target);
 
-    assertThat(run(command.formatted(SCRIPT, target))).contains("Verified").endsWith("exit 0");
+    assertThat(run(command)).contains("Verified").endsWith("exit 0");
   }
 
   @ParameterizedTest

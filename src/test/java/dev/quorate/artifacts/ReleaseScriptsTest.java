@@ -53,8 +53,9 @@ class ReleaseScriptsTest {
           src/main/resources/dev/quorate/validation "$OLDPWD")
         printf '## %%s, not published yet\\n### What restarts\\nNothing.\\n' 7.2.0 7.1.0 >>CHANGELOG.md
         mkdir files && echo first >files/SHA256SUMS
-        """;
-    assertThat(run(setup.formatted(Path.of("").toAbsolutePath()))).isEqualTo("exit 0");
+        """
+            .formatted(Path.of("").toAbsolutePath());
+    assertThat(run(setup)).isEqualTo("exit 0");
   }
 
   @Test

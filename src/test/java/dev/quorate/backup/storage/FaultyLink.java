@@ -56,7 +56,8 @@ final class FaultyLink implements AutoCloseable {
 
   /** Stops sending in the middle of a response. */
   static void stallDownload(Socket client, Socket server) throws IOException {
-    stallUpload(server, client);
+    Thread.startVirtualThread(() -> copy(client, server));
+    copyStart(server, client);
   }
 
   /** Answers a small request in the place of the server. */
