@@ -5,7 +5,6 @@ import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.api.ZookeeperZnodeSpec;
 import dev.quorate.application.connection.SuperuserCheck;
-import dev.quorate.application.connection.UserTypeCheck;
 import dev.quorate.application.deletion.DeletedUserAclCleaner;
 import dev.quorate.application.deletion.UserFinalizer;
 import dev.quorate.application.sasl.DeletedLoginRemover;
@@ -38,7 +37,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   private final ControllerGroup loops;
   private final Set<String> namespaces;
   private final EnsembleCache ensembles;
-  private final EnsembleLookup lookup;
+  private final UserFinalizer finalizer;
   private final UserZnodeIndex index = new UserZnodeIndex();
   private final TreeWalkScheduler scheduler;
   private final DeletedLoginRemover loginRemover;
@@ -71,7 +70,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     this.ensembles = ensembles;
     var client = dependencies.loopContext().client();
     var clock = dependencies.clock();
-    lookup = new EnsembleLookup(ensembles, client, dependencies.installation());
+    var lookup = new EnsembleLookup(ensembles, client, dependencies.installation());
     var sink = dependencies.eventSink();
     scheduler = new TreeWalkScheduler(clock, this::requeueZnode);
     var logins =
@@ -88,6 +87,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
             ensembles,
             dependencies.sessionFactory(),
             (cached, revocations) -> index.usersOf(cached, _ -> true, revocations));
+    finalizer = new UserFinalizer(lookup, cleaningUp(revoker), index::pathsOf, clock);
     users =
         loops.add(
             ZookeeperUser.class,
@@ -95,7 +95,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 lookup,
                 secrets,
                 revoker,
-                new UserFinalizer(lookup, cleaningUp(revoker), index::pathsOf, clock),
+                finalizer,
                 index,
                 StatusReporter.of(
                     client, clock, sink, this::cachedUsers, ZookeeperUserSpec::clusterRef),
@@ -186,17 +186,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                     && (user.getSpec() == null
                         || user.getSpec().unreadable() != null
                         || UserFinalizer.covers(user, cluster)
-                        || !hasMovedFrom(cluster, user)));
-  }
-
-  /** A wrong reference must not end the SASL login, because clients do not retry a failed one. */
-  private boolean hasMovedFrom(ResourceID cluster, ZookeeperUser user) {
-    var spec = user.getSpec();
-    return lookup
-        .findCached(user, spec.clusterRef())
-        .filter(next -> !EnsembleLookup.refersTo(cluster, user, spec.clusterRef()))
-        .filter(next -> UserTypeCheck.isAccepted(spec, next))
-        .isPresent();
+                        || !finalizer.hasMovedFrom(cluster, user)));
   }
 
   private void requeueResourcesOf(ResourceID cluster) {

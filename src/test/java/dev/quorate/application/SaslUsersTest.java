@@ -135,6 +135,23 @@ class SaslUsersTest {
   }
 
   @Test
+  void loginEndsWhenTheUserMovesToAnEnsembleOfAnotherInstallation() {
+    createOrders();
+    fixture.apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperCluster
+        metadata: {name: foreign, namespace: zoo}
+        spec: {}
+        status: {operator: {name: second}}
+        """);
+
+    fixture.applyUserOf("foreign", "shop", "orders", "Sasl");
+
+    fixture.await(() -> assertThat(fixture.saslLogins()).isEmpty());
+  }
+
+  @Test
   void certificateOfASaslUserIsNotReportedAsAnEarlierCredential() throws Exception {
     fixture.user("shop", "orders", "Sasl");
     fixture.znode("shop", "orders", "owner: orders");

@@ -79,7 +79,9 @@ public record UserFinalizer(
   /** Adds or removes the finalizer, and revokes a user that is deleted or has a new ensemble. */
   public Result reconcile(ZookeeperUser user) {
     var issued = IssuedFor.of(user).filter(_ -> revokes(user));
-    boolean isDue = user.isMarkedForDeletion() || issued.filter(i -> hasMoved(user, i)).isPresent();
+    boolean isDue =
+        user.isMarkedForDeletion()
+            || issued.filter(previous -> hasMovedFrom(previous.cluster(), user)).isPresent();
     try {
       if (isDue && issued.isPresent()) {
         return revokeAndRelease(user, issued.get());
@@ -104,10 +106,13 @@ public record UserFinalizer(
     return user.getSpec() != null && user.getSpec().whenDeleted() == UserDeletionPolicy.REVOKE;
   }
 
-  /** A wrong reference must not lock the application out, so the new ensemble must accept it. */
-  private boolean hasMoved(ZookeeperUser user, IssuedFor issued) {
+  /**
+   * Returns whether the user has a new ensemble. A wrong reference must not lock the application
+   * out, so the new ensemble must accept the user.
+   */
+  public boolean hasMovedFrom(ResourceID cluster, ZookeeperUser user) {
     var reference = user.getSpec().clusterRef();
-    if (user.isMarkedForDeletion() || EnsembleLookup.refersTo(issued.cluster(), user, reference)) {
+    if (EnsembleLookup.refersTo(cluster, user, reference)) {
       return false;
     }
     var next = ensembles.find(user, reference);
