@@ -1,8 +1,8 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.EpochChangeCheck;
-import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.ObservedDatabase;
+import dev.quorate.model.HistoryEpochs;
 import dev.quorate.zookeeper.LogUploadRequest;
 import java.io.File;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.Fsync;
-import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.storage.BackupKey;
+import dev.quorate.model.HistoryEpochs;
 import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreResult;

@@ -3,7 +3,7 @@ package dev.quorate.backup.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.backup.HistoryEpochs;
+import dev.quorate.model.HistoryEpochs;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,7 +2,6 @@ package dev.quorate.cli.command.backup;
 
 import dev.quorate.backup.DataSummary;
 import dev.quorate.backup.Directories;
-import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -15,6 +14,7 @@ import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.RequestGuard;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.model.HistoryEpochs;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Pod;

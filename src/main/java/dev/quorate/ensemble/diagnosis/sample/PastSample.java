@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
+import dev.quorate.model.HistoryEpochs;
 import dev.quorate.model.MemberId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
@@ -21,9 +21,6 @@ public record PastSample(
     Optional<MemberId> leader,
     OptionalLong epoch,
     SortedMap<MemberId, Member> members) {
-  /** Allows for clock skew, and for the time from a restore to its first leader. */
-  private static final Duration NEW_HISTORY_TOLERANCE = Duration.ofMinutes(10);
-
   public PastSample {
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
   }
@@ -89,8 +86,8 @@ public record PastSample(
    */
   long electionsSince(PastSample earlier) {
     long increase = epoch.orElseThrow() - earlier.epoch().orElseThrow();
-    long minutes = Instant.EPOCH.until(earlier.at().minus(NEW_HISTORY_TOLERANCE)).toMinutes();
-    return epoch.orElseThrow() >= minutes ? Math.min(increase, 1) : increase;
+    boolean mayBeRestored = HistoryEpochs.mayBeNewHistory(epoch.orElseThrow(), earlier.at());
+    return mayBeRestored ? Math.min(increase, 1) : increase;
   }
 
   static PastSample of(EnsembleSample sample) {

@@ -1,4 +1,4 @@
-package dev.quorate.backup;
+package dev.quorate.model;
 
 import java.time.Duration;
 import java.time.Instant;
