@@ -11,7 +11,6 @@ import dev.quorate.testing.SourceKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -54,7 +53,7 @@ class GuideExamplesE2E extends WorkersTestBase {
     try (var pages = Files.list(GuideReader.GUIDES)) {
       assertThat(pages.map(page -> page.getFileName().toString().replace(".md", "")))
           .filteredOn(guide -> !guide.equals("README") && !NEED_OTHER_OPERATORS.contains(guide))
-          .allMatch(guide -> source.contains("(\"%s\")".formatted(guide)));
+          .allMatch(guide -> source.contains("(\"%s\"".formatted(guide)));
     }
   }
 
@@ -73,9 +72,9 @@ class GuideExamplesE2E extends WorkersTestBase {
   @Order(2)
   void versionAndSettingsChange() throws Exception {
     reader.followFirstExample("configure");
-    reader.followFirstExample("upgrade-zookeeper");
+    var output = reader.run(GuideReader.firstSteps("upgrade-zookeeper", 4));
 
-    assertThat(field("zkc/zk", "status.version")).isEqualTo("3.9.6");
+    assertThat(output).startsWith("3.9.5").endsWith("3.9.6");
     zk.exec("zk-0", "grep -x maxClientCnxns=200 /data/conf/zoo.cfg");
   }
 
@@ -108,10 +107,8 @@ class GuideExamplesE2E extends WorkersTestBase {
 
       var output =
           reader.run(
-              GuideReader.examples("restore").stream()
-                  .limit(5)
-                  .map(step -> step.text().replace("nightly-20261220-0100", "before-upgrade"))
-                  .collect(Collectors.joining()));
+              GuideReader.firstSteps("restore", 5)
+                  .replace("nightly-20261220-0100", "before-upgrade"));
 
       assertThat(output).contains("orders").doesNotContain("after-the-backup");
       zk.awaitReady();
@@ -161,7 +158,7 @@ class GuideExamplesE2E extends WorkersTestBase {
   void volumesAndEnsembleGrow() throws Exception {
     reader.followFirstExample("storage");
     await(() ->
-        assertThat(field("pvc", "items[*].status.capacity.storage")).isEqualTo("20Gi 20Gi 20Gi"));
+        assertThat(field("pvc", "items[*].status.capacity.storage")).isEqualTo("40Gi 40Gi 40Gi"));
     zk.awaitReady();
 
     reader.followFirstExample("scale");

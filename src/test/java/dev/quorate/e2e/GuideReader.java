@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Runs and applies the examples of the how-to guides in one namespace, as a reader would. */
 final class GuideReader {
@@ -24,6 +25,11 @@ final class GuideReader {
     return CodeBlock.readAll(GUIDES.resolve(guide + ".md")).stream()
         .filter(block -> !block.language().equals("text"))
         .toList();
+  }
+
+  /** Returns the commands of a guide's first code blocks, as one script. */
+  static String firstSteps(String guide, int count) {
+    return examples(guide).stream().limit(count).map(CodeBlock::text).collect(Collectors.joining());
   }
 
   /** Returns the code block of a guide that contains this text. */
