@@ -34,6 +34,8 @@ class SteadyStateApiServerIT {
   @Test
   void idleOperatorSendsOnlyWatchListAndLeaseRequests(TestReporter reporter) {
     try (var cluster = ControlPlaneCluster.start()) {
+      // An operator that does not find its own pod looks for it every minute.
+      cluster.createOperatorPod();
       cluster.startOperator();
       var ensembles = startEnsembles(cluster);
       ensembles.forEach(ControlPlaneEnsemble::awaitNoMoreWrites);
