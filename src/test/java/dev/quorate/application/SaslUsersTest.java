@@ -135,6 +135,24 @@ class SaslUsersTest {
   }
 
   @Test
+  void loginStaysWhileTheNewEnsembleIsPaused() {
+    createOrders();
+    fixture.user("shop", "witness", "Sasl");
+    awaitReadyText("shop", "witness", "True UserReady");
+    fixture.cacheEnsembles(false);
+    fixture.applyUserOf("other", "shop", "orders", "Sasl");
+    awaitReadyText("shop", "orders", "zoo/other is paused");
+
+    fixture.client().resource(fixture.user("shop", "witness")).delete();
+
+    fixture.await(() -> assertThat(fixture.saslLogins()).doesNotContainKey("witness.shop"));
+    assertThat(fixture.saslLogins()).containsOnlyKeys("orders.shop");
+
+    fixture.cacheEnsembles(true);
+    fixture.await(() -> assertThat(fixture.saslLogins()).isEmpty());
+  }
+
+  @Test
   void loginEndsWhenTheUserMovesToAnEnsembleOfAnotherInstallation() {
     createOrders();
     fixture.apply(

@@ -108,7 +108,8 @@ public record UserFinalizer(
 
   /**
    * Returns whether the user has a new ensemble. A wrong reference must not lock the application
-   * out, so the new ensemble must accept the user.
+   * out, so the new ensemble must accept the user. An ensemble of another operator installation
+   * only has to exist, because this operator does not know its state.
    */
   public boolean hasMovedFrom(ResourceID cluster, ZookeeperUser user) {
     var reference = user.getSpec().clusterRef();

@@ -287,7 +287,7 @@ public record SaslLogins(
    *
    * @param isDeleted receives the owner of a login
    */
-  synchronized void removeDeleted(CachedEnsemble ensemble, Predicate<String> isDeleted) {
+  void removeDeleted(CachedEnsemble ensemble, Predicate<String> isDeleted) {
     if (ensemble.sasl().loginOwners().values().stream().anyMatch(isDeleted)) {
       remove(ensemble, isDeleted);
     }
