@@ -53,18 +53,32 @@ class SaslE2E extends NodeTestBase {
 
   @Test
   @Order(3)
+  void loginEndsWhenItsUserMovesToAnotherEnsemble() throws Exception {
+    scenario.moveUser(() ->
+        zk.apply(
+            """
+            apiVersion: zookeeper.quorate.dev/v1beta1
+            kind: ZookeeperCluster
+            metadata: {name: other}
+            spec: {replicas: 1, sasl: {clients: Accepted}}
+            """));
+    kubectl("delete", "zkc", "other");
+  }
+
+  @Test
+  @Order(4)
   void bothPasswordsWorkAfterARotation(TestReporter reporter) throws Exception {
     scenario.rotatePassword(reporter);
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void requiredWaitsForAnonymousClients(TestReporter reporter) throws Exception {
     scenario.require(reporter);
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void cliAndBackupsWorkWhileSaslIsRequired(@TempDir Path folder) {
     var cli = CliRunner.using(cluster.kubeconfig());
     assertThat(cli.run("tree", "zk", "-n", NAMESPACE, "--depth", "1").out()).contains("orders");
@@ -90,7 +104,7 @@ class SaslE2E extends NodeTestBase {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void noPasswordAppearsInConfigMapsEventsLogsOrTheSupportBundle(@TempDir Path folder)
       throws IOException {
     var bundle = folder.resolve("bundle.tar.gz");
@@ -114,7 +128,7 @@ class SaslE2E extends NodeTestBase {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void removalWaitsForUsersAndClientsWithALogin(TestReporter reporter) throws Exception {
     scenario.disable(reporter);
   }

@@ -133,6 +133,36 @@ public final class SaslScenario implements AutoCloseable {
   }
 
   /**
+   * Moves a user to another ensemble. Its login stays valid until that ensemble exists and has
+   * formed.
+   *
+   * @param createEnsemble creates the ensemble {@code other}, with SASL
+   */
+  public void moveUser(Runnable createEnsemble) throws Exception {
+    var pods = podUids();
+    apply("ZookeeperUser", "moving", "type: Sasl");
+    await(() -> assertThat(secret("moving")).containsKey("jaas.conf"));
+    var login = SaslClientConfig.of(secret("moving"));
+    var user = client.resources(ZookeeperUser.class).inNamespace(namespace).withName("moving");
+
+    user.patch(
+        PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"clusterRef\":{\"name\":\"other\"}}}");
+    await(() -> assertThat(user.get().getStatus().toString()).contains("ClusterMissing"));
+    killOperator.run();
+    assertThat(read(anyMember(), login, "/zookeeper")).isEqualTo(KeeperException.Code.OK);
+
+    createEnsemble.run();
+    for (var address : members.get().values()) {
+      await(() ->
+          assertThat(read(address, login, "/zookeeper"))
+              .isEqualTo(KeeperException.Code.AUTHFAILED));
+    }
+    await(() -> assertThat(secret("moving").get("connectString")).startsWith("other"));
+    assertThat(podUids()).isEqualTo(pods);
+    user.delete();
+  }
+
+  /**
    * Both passwords work under the same login. The clients with the old one reconnect in the next
    * step.
    */
