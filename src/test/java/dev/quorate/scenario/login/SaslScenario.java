@@ -142,7 +142,7 @@ public final class SaslScenario implements AutoCloseable {
     var pods = podUids();
     apply("ZookeeperUser", "moving", "type: Sasl");
     await(() -> assertThat(secret("moving")).containsKey("jaas.conf"));
-    var login = SaslClientConfig.of(secret("moving"));
+    var login = SaslClientConfig.ofJaas(secret("moving").get("jaas.conf"));
     var user = client.resources(ZookeeperUser.class).inNamespace(namespace).withName("moving");
 
     user.patch(
@@ -157,7 +157,7 @@ public final class SaslScenario implements AutoCloseable {
           assertThat(read(address, login, "/zookeeper"))
               .isEqualTo(KeeperException.Code.AUTHFAILED));
     }
-    await(() -> assertThat(secret("moving").get("connectString")).startsWith("other"));
+    await(() -> assertThat(secret("moving").get("endpoint")).startsWith("other"));
     assertThat(podUids()).isEqualTo(pods);
     user.delete();
   }
