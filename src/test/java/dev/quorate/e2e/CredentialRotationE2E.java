@@ -2,6 +2,7 @@ package dev.quorate.e2e;
 
 import dev.quorate.scenario.login.CredentialRotationScenario;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.TestReporter;
 class CredentialRotationE2E extends NodeTestBase {
   private static final String NAMESPACE = "e2e-logins";
 
-  private CredentialRotationScenario changes;
+  @AutoClose private CredentialRotationScenario changes;
 
   @BeforeAll
   void startEnsembleWithLargeTree() throws Exception {

@@ -4,6 +4,7 @@ import dev.quorate.scenario.login.CredentialRotationScenario;
 import dev.quorate.testing.Manifests;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.TestReporter;
 /** Applications that use a large znode tree must not notice the rotation of passwords and CAs. */
 @Tag("roll")
 class CredentialRotationIT extends EnsembleTestBase {
-  private CredentialRotationScenario changes;
+  @AutoClose private CredentialRotationScenario changes;
 
   @BeforeAll
   void startEnsembleWithLargeTree() throws Exception {

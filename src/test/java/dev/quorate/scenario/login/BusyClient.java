@@ -88,6 +88,12 @@ final class BusyClient {
     }
   }
 
+  /** Stops the client without waiting for its request. */
+  void abort() {
+    stopped = true;
+    client.close();
+  }
+
   /** Stops the client and returns a summary. Fails if any request failed or the session expired. */
   String stopAndVerify() throws InterruptedException {
     stopped = true;

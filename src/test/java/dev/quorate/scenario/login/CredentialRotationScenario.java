@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestReporter;
  * applications use it. One application owns a large znode tree and has a password. Another one
  * reads the tree with a certificate.
  */
-public final class CredentialRotationScenario {
+public final class CredentialRotationScenario implements AutoCloseable {
   private static final String OWNER = "orders";
   private static final String READER = "reports";
 
@@ -43,6 +43,7 @@ public final class CredentialRotationScenario {
   private final String namespace;
   private final Function<String, Optional<String>> servers;
   private final List<String> znodes = new ArrayList<>();
+  private final List<BusyClient> startedClients = new ArrayList<>();
 
   /**
    * @param servers returns the members' addresses for a port; empty if the addresses in the Secrets
@@ -134,7 +135,9 @@ public final class CredentialRotationScenario {
 
   /** Starts a client with the current credentials, like a newly started pod. */
   private BusyClient startClient(String user, String name) throws IOException {
-    return new BusyClient(name, login(user), znodes, user.equals(OWNER));
+    var started = new BusyClient(name, login(user), znodes, user.equals(OWNER));
+    startedClients.add(started);
+    return started;
   }
 
   private void requestByAnnotation(
@@ -172,7 +175,9 @@ public final class CredentialRotationScenario {
       var start = Instant.now();
       requestByAnnotation(ZookeeperUser.class, OWNER, Labels.ROTATE_AT);
       Eventually.holds(
-          "the next password", () -> !before.equals(secret(OWNER).get(ResourceKeys.PASSWORD)));
+          "the next password",
+          () -> !before.equals(secret(OWNER).get(ResourceKeys.PASSWORD)),
+          this::describeOwner);
       reporter.publishEntry(
           znodes.size() + " lists have the next password after", formatElapsed(start));
       try (var next = login(OWNER)) {
@@ -224,11 +229,23 @@ public final class CredentialRotationScenario {
     reporter.publishEntry("client", owner.stopAndVerify());
   }
 
+  private String describeOwner() {
+    var user = client.resources(ZookeeperUser.class).inNamespace(namespace).withName(OWNER).get();
+    var znode = client.resources(ZookeeperZnode.class).inNamespace(namespace).withName(OWNER).get();
+    return user.getStatus() + "\n" + znode.getStatus();
+  }
+
   private String encryptedMessage() {
     return ReportedStatus.of(readCluster()).message("Encrypted");
   }
 
   private ZookeeperCluster readCluster() {
     return client.resources(ZookeeperCluster.class).inNamespace(namespace).withName("zk").get();
+  }
+
+  /** Ends the clients of a failed step, which would otherwise reconnect during later tests. */
+  @Override
+  public void close() {
+    startedClients.forEach(BusyClient::abort);
   }
 }
