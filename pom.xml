@@ -20,60 +20,64 @@
     <maven.compiler.release>${java.version}</maven.compiler.release>
 
     <!-- run time -->
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
+    <!-- Fabric8 8 uses Jackson 3, but dev.quorate.api exposes types of Jackson 2, and the Java Operator SDK is built for 7. -->
     <fabric8.version>7.9.0</fabric8.version>
     <josdk.version>5.5.0</josdk.version>
     <commons-cli.version>1.11.0</commons-cli.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <curator.version>5.9.0</curator.version>
+    <!-- src/member compiles against this release, and runs in members of ZooKeeper 3.8 and 3.9. -->
     <zookeeper.version>3.9.7</zookeeper.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <j2html.version>1.6.0</j2html.version>
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.16.9</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <azure-blob.version>12.37.2</azure-blob.version>
+    <logback.version>1.6.10</logback.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <azure-blob.version>12.37.3</azure-blob.version>
     <azure-core.version>1.62.0</azure-core.version>
     <azure-http.version>1.4.0</azure-http.version>
-    <azure-identity.version>1.19.0</azure-identity.version>
-    <google-auth.version>1.58.0</google-auth.version>
-    <dropwizard-metrics.version>4.1.36</dropwizard-metrics.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <azure-identity.version>1.19.1</azure-identity.version>
+    <google-auth.version>1.61.0</google-auth.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
+    <snappy.version>1.1.10.13</snappy.version>
 
     <!-- tests -->
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <cel.version>0.15.0</cel.version>
     <!-- Helm as a native library. It pulls in the artifact for this machine's platform. -->
     <helm-java.version>0.0.21</helm-java.version>
     <luaj.version>3.0.1</luaj.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <!-- Jetty and Netty follow the release lines that ZooKeeper is built with. -->
     <jetty.version>9.4.58.v20250814</jetty.version>
     <jetty-12.version>12.1.12</jetty-12.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
 
     <!-- build -->
-    <error-prone.version>2.53.0</error-prone.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
-    <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
+    <jib-maven-plugin.version>3.5.4</jib-maven-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
-    <maven-failsafe-plugin.version>3.6.1</maven-failsafe-plugin.version>
+    <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+    <maven-failsafe-plugin.version>3.7.0</maven-failsafe-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
-    <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+    <build-helper-maven-plugin.version>3.9.1</build-helper-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
 
     <!-- The output folder for classes. The profile "quick" has a separate one, because it compiles only changed files. -->
     <compile.directory>${project.build.directory}</compile.directory>
@@ -168,14 +172,19 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
       <!-- The libraries of Azure and Google ask for several versions of these. -->
       <dependency><groupId>com.azure</groupId><artifactId>azure-core</artifactId><version>${azure-core.version}</version></dependency>
       <dependency><groupId>com.azure</groupId><artifactId>azure-json</artifactId><version>1.5.1</version></dependency>
-      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.14.0</version></dependency>
-      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.50.0</version></dependency>
-      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.7.2-jre</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${error-prone.version}</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <dependency><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId><version>3.1</version></dependency>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-context</artifactId><version>1.70.0</version></dependency>
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-context</artifactId><version>1.86.0</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -297,11 +306,9 @@
         <exclusion><groupId>org.apache.httpcomponents</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- The version is the one that ZooKeeper depends on. -->
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-      <version>2.17.0</version>
     </dependency>
     <!-- ZooKeeper's shell parses its commands with this library. -->
     <dependency>
@@ -386,7 +393,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -460,20 +467,20 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Maven may run on 17 or newer; everything that compiles, tests or runs Quorate uses a JDK 25 found on the machine. -->
+      <!-- Selects the JDK for everything that compiles, tests or runs Quorate. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>${maven-toolchains-plugin.version}</version>
@@ -511,10 +518,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Maven needs Java 17 or newer to run (and a JDK ${java.version} on the machine to build with).</message>
+                  <version>[${java.version},)</version>
+                  <message>Set JAVA_HOME to a JDK ${java.version} or newer.</message>
                 </requireJavaVersion>
-                <requireMavenVersion><version>[3.8.6,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.9.11,)</version></requireMavenVersion>
                 <requirePluginVersions>
                   <unCheckedPluginList>org.apache.maven.plugins:maven-help-plugin</unCheckedPluginList>
                 </requirePluginVersions>
@@ -735,7 +742,6 @@
               <includeScope>runtime</includeScope>
               <excludeGroupIds>com.azure,com.microsoft,io.projectreactor,com.google.api,com.google.auth,com.google.code.gson,com.google.http-client,io.grpc,io.opencensus</excludeGroupIds>
               <outputDirectory>${cli.root}/lib</outputDirectory>
-              <silent>true</silent>
             </configuration>
           </execution>
           <execution>
@@ -745,7 +751,6 @@
             <configuration>
               <includeArtifactIds>picocli,j2html,jline-reader,jline-terminal</includeArtifactIds>
               <outputDirectory>${cli.root}/lib</outputDirectory>
-              <silent>true</silent>
             </configuration>
           </execution>
           <execution>
@@ -754,7 +759,6 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${zookeeper.homes}/libraries</outputDirectory>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
                 <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></artifactItem>
@@ -785,7 +789,6 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${zookeeper.homes}/libraries-3.9</outputDirectory>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></artifactItem>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-servlet</artifactId><version>${jetty.version}</version></artifactItem>
@@ -809,7 +812,6 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${zookeeper.homes}/libraries-3.10</outputDirectory>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId><version>${jetty-12.version}</version></artifactItem>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId><version>${jetty-12.version}</version></artifactItem>
@@ -827,7 +829,6 @@
             <phase>process-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.7.2</version><outputDirectory>${zookeeper.homes}/3.7.2/lib</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.7.2</version><outputDirectory>${zookeeper.homes}/3.7.2/lib</outputDirectory></artifactItem>
@@ -1098,7 +1099,6 @@
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputProperty>operator.libraries</outputProperty>
-                  <silent>true</silent>
                 </configuration>
               </execution>
             </executions>

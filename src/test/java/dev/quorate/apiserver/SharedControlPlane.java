@@ -18,6 +18,6 @@ public final class SharedControlPlane {
     return context
         .getRoot()
         .getStore(Namespace.create(SharedControlPlane.class))
-        .getOrComputeIfAbsent("shared", key -> ControlPlane.start(), ControlPlane.class);
+        .computeIfAbsent("shared", key -> ControlPlane.start(), ControlPlane.class);
   }
 }

@@ -286,14 +286,6 @@ public final class ClusterMeters implements MultiCollector {
             .toList());
   }
 
-  @Override
-  public List<String> getPrometheusNames() {
-    return Arrays.stream(Metric.values())
-        .filter(m -> m == Metric.CLUSTERS || m.labels().contains("namespace"))
-        .map(ClusterMeters::baseName)
-        .toList();
-  }
-
   private record Point(Labels labels, double value) {}
 
   private void add(

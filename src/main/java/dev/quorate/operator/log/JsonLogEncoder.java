@@ -3,7 +3,6 @@ package dev.quorate.operator.log;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.encoder.JsonEscapeUtil;
 
 /**
  * Encodes a log event as one JSON object, in which each key-value pair of the event is a top-level
@@ -37,7 +36,7 @@ final class JsonLogEncoder extends JsonEncoder {
   }
 
   private void append(StringBuilder json, String key, String value) {
-    appendValueSeparator(json, true);
-    appenderMember(json, key, JsonEscapeUtil.jsonEscapeString(value));
+    appendMemberSeparator(json);
+    appenderMember(json, key, value);
   }
 }

@@ -78,7 +78,7 @@ final class FaultyLink implements AutoCloseable {
   private static void skipHeaders(InputStream in) throws IOException {
     var headers = new StringBuilder();
     while (!headers.toString().endsWith("\r\n\r\n")) {
-      headers.append((char) IOUtils.readFully(in, 1)[0]);
+      headers.append((char) IOUtils.toByteArray(in, 1)[0]);
     }
   }
 
