@@ -67,12 +67,13 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        with:
+          python-version-file: .python-version
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: "25"
       - name: Download the previous chart index
         if: needs.resolve.outputs.previous != ''
         run: gh release download "$PREVIOUS" --repo "$GITHUB_REPOSITORY" --pattern index.yaml --dir "$RUNNER_TEMP"

@@ -1,6 +1,6 @@
 module quorate/flux-apply
 
-go 1.26.3
+go 1.27.0
 
 require (
 	github.com/fluxcd/cli-utils v1.3.0

@@ -1,6 +1,6 @@
 module quorate/prometheus
 
-go 1.25.0
+go 1.27.0
 
 tool (
 	github.com/prometheus/prometheus/cmd/prometheus

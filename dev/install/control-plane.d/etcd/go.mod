@@ -1,6 +1,6 @@
 module quorate/control-plane/etcd
 
-go 1.24.0
+go 1.27.0
 
 require go.etcd.io/etcd/server/v3 v3.6.4
 

@@ -1,6 +1,6 @@
 module quorate/velero
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	github.com/vmware-tanzu/velero-plugin-for-aws/velero-plugin-for-aws

@@ -1,5 +1,5 @@
 module quorate/go-client
 
-go 1.26.0
+go 1.27.0
 
 require github.com/go-zookeeper/zk v1.0.4

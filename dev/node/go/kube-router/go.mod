@@ -1,6 +1,6 @@
 module quorate/kube-router
 
-go 1.26.2
+go 1.27.0
 
 tool github.com/cloudnativelabs/kube-router/v2/cmd/kube-router
 
