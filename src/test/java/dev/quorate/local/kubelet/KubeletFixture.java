@@ -8,6 +8,9 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -92,10 +96,21 @@ final class KubeletFixture implements AutoCloseable {
     return count == null ? 0 : count;
   }
 
-  /** Returns the reason why the container is waiting, or an empty string if it is not waiting. */
-  String waitingReason(String pod) {
-    var state = containerStatus(pod).getState();
-    return state == null || state.getWaiting() == null ? "" : state.getWaiting().getReason();
+  /** Passes every version of a pod to the consumer, until the watch is closed. */
+  Watch watch(String pod, Consumer<Pod> versions) {
+    return client
+        .pods()
+        .withName(pod)
+        .watch(
+            new Watcher<>() {
+              @Override
+              public void eventReceived(Action action, Pod version) {
+                versions.accept(version);
+              }
+
+              @Override
+              public void onClose(WatcherException cause) {}
+            });
   }
 
   /** Returns the output of the container's latest run. */

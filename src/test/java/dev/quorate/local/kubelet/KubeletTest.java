@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.RequiresLinux;
 import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -49,10 +52,19 @@ class KubeletTest {
     assertThat(last.getExitCode()).isEqualTo(137);
     assertThat(last.getReason()).isEqualTo("Error");
     assertThat(ProcessHandle.of(before)).isEmpty();
-    fixture.cluster.kubelet().signal(NAMESPACE, "fragile", "KILL");
-    fixture.awaitCondition(() -> fixture.waitingReason("fragile").equals("CrashLoopBackOff"));
-    assertThat(fixture.isReady("fragile")).isFalse();
+    // The backoff is too short for polling.
+    var versions = new CopyOnWriteArrayList<Pod>();
+    try (var _ = fixture.watch("fragile", versions::add)) {
+      fixture.cluster.kubelet().signal(NAMESPACE, "fragile", "KILL");
+      fixture.awaitCondition(() -> versions.stream().anyMatch(KubeletTest::isInBackoff));
+    }
+    assertThat(versions).filteredOn(KubeletTest::isInBackoff).noneMatch(Readiness::isPodReady);
     fixture.awaitCondition(() -> fixture.restartCount("fragile") == 2);
+  }
+
+  private static boolean isInBackoff(Pod pod) {
+    var waiting = pod.getStatus().getContainerStatuses().getFirst().getState().getWaiting();
+    return waiting != null && waiting.getReason().equals("CrashLoopBackOff");
   }
 
   @Test
