@@ -104,7 +104,7 @@ public record NodeFiles(Path workDirectory) {
         }
       }
       logs.sort(Comparator.comparing(NodeFiles::creationTime));
-      return logs;
+      return List.copyOf(logs);
     }
   }
 

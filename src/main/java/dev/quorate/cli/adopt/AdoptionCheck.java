@@ -165,7 +165,7 @@ public record AdoptionCheck(
           "The source's TLS port requires a client certificate, but members also accept clients without one there, as on the"
               + " plaintext port. To reject them, set spec.tls.clients to Required after the adoption.");
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   /** Describes the bug of a ZooKeeper release that the operator refuses to run. */

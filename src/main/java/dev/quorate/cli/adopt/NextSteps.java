@@ -42,7 +42,7 @@ record NextSteps(AdoptionCheck check) {
       steps.add(new Step("Replace the source's servers:", target().command("adopt cutover")));
     }
     steps.add(new Step("Check your applications, and finish:", target().command("adopt finish")));
-    return steps;
+    return List.copyOf(steps);
   }
 
   private List<Step> offlineSteps() {

@@ -149,7 +149,7 @@ public record SizingReport(
     if (spec.observers() != null) {
       raiseLimit(OBSERVER_LIMIT, spec.observers().pod(), bytes).ifPresent(rows::add);
     }
-    return rows;
+    return List.copyOf(rows);
   }
 
   private static Optional<Recommendation> raiseLimit(

@@ -46,7 +46,7 @@ final class StatefulSetEditMessages {
         messages.addAll(describeAdditions(edit, applied, live));
       }
     }
-    return messages;
+    return List.copyOf(messages);
   }
 
   private static List<String> describeAdditions(

@@ -106,6 +106,6 @@ class CrdCorpusConformanceTest {
         causes.add(field.equals("<nil>") ? message : field + ": " + message);
       }
     }
-    return causes;
+    return List.copyOf(causes);
   }
 }

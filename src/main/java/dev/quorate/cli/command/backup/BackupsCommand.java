@@ -67,7 +67,7 @@ public final class BackupsCommand extends KubernetesCommand {
     }
     var lines = new ArrayList<>(list.lines(context.clock().instant(), colorMode()));
     lines.addAll(new RestorableTimesList(list.schedules()).lines(colorMode()));
-    return lines;
+    return List.copyOf(lines);
   }
 
   static <T extends HasMetadata> List<T> listResources(ApiConnection apiConnection, Class<T> type) {

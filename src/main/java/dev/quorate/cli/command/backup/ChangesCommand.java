@@ -130,6 +130,6 @@ public final class ChangesCommand extends ClusterCommand {
                   report.restorePoint());
       lines.add("  " + options.addToCommands(restore));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }
