@@ -269,8 +269,8 @@ RELEASE = Part(
                 "CorrectedMistakesE2E",
             ),
         ),
-        # 16 minutes
-        upgrades("--oldest-and-newest"),
+        # 16 minutes. The omitted test needs a release between these two, and would be skipped.
+        replace(upgrades("--oldest-and-newest"), without=("UpgradeE2E#scaleUpFinishesAfterARollbackAndAfterAnUpgrade",)),
         # 18 minutes
         Step(
             MIGRATION,
