@@ -60,7 +60,11 @@ class SaslE2E extends NodeTestBase {
             apiVersion: zookeeper.quorate.dev/v1beta1
             kind: ZookeeperCluster
             metadata: {name: other}
-            spec: {replicas: 1, sasl: {clients: Accepted}}
+            spec:
+              replicas: 1
+              jvm: {heap: 128Mi}
+              storage: {data: {size: 1Gi}}
+              sasl: {clients: Accepted}
             """));
     kubectl("delete", "zkc", "other");
   }
