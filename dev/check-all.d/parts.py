@@ -269,8 +269,12 @@ RELEASE = Part(
                 "CorrectedMistakesE2E",
             ),
         ),
-        # 16 minutes. The omitted test needs a release between these two, and would be skipped.
-        replace(upgrades("--oldest-and-newest"), without=("UpgradeE2E#scaleUpFinishesAfterARollbackAndAfterAnUpgrade",)),
+        # 16 minutes. A test that lacks the image of its release is skipped, which fails the part. Two tests need a7a6ac8b, and
+        # the omitted one needs 2f3ffc8a.
+        replace(
+            upgrades("--oldest-and-newest", "a7a6ac8b"),
+            without=("UpgradeE2E#scaleUpFinishesAfterARollbackAndAfterAnUpgrade",),
+        ),
         # 18 minutes
         Step(
             MIGRATION,
