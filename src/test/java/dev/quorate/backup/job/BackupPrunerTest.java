@@ -94,6 +94,27 @@ class BackupPrunerTest {
         .containsExactly(40L, 60L, 80L);
   }
 
+  /** The pruner cannot tell a deleted schedule from one that rarely takes a backup. */
+  @Test
+  void anotherScheduleInThePathKeepsItsBackupsAndTheirLogArchive() throws IOException {
+    saveBackup("last-month", 40, 40, "monthly", null);
+    saveBackup("expired", 9, 60, "nightly", null);
+    var newest = saveBackup("today", 0, 80, "nightly", null);
+    var emptyDirectory = Files.createDirectory(folder.resolve("nothing"));
+    for (long after = 20; after < 100; after += 20) {
+      log().upload(after, after + 20, NOW, emptyDirectory);
+    }
+
+    new BackupPruner(repository(), new BackupRetention(1, 0, NOW)).prune(newest);
+
+    assertThat(repository().list())
+        .extracting(StoredBackup::name)
+        .containsExactlyInAnyOrder("last-month", "today");
+    assertThat(log().listSegments())
+        .extracting(TransactionLogArchive.Segment::afterZxid)
+        .containsExactly(40L, 60L, 80L);
+  }
+
   /** If the retention period is a legal limit, it applies to the log archive too. */
   @Test
   void backupsAndLogsOfADeletedPredecessorExpire() throws IOException {
