@@ -69,6 +69,14 @@ class BackupPrunerTest {
         new DirectoryStorage(folder.resolve("store")), uid, Optional.empty(), folder);
   }
 
+  /** Archives one segment of 20 transactions after each zxid. */
+  private void archiveSegmentsAfter(long... zxids) throws IOException {
+    var emptyDirectory = Files.createDirectory(folder.resolve("nothing"));
+    for (long zxid : zxids) {
+      log().upload(zxid, zxid + 20, NOW, emptyDirectory);
+    }
+  }
+
   @Test
   void logArchiveIsKeptFromTheOldestRetainedScheduledBackup() throws IOException {
     saveBackup("by-hand", 300, 10, null, null);
@@ -77,10 +85,7 @@ class BackupPrunerTest {
     saveBackup("log", 5, 40, "nightly", true);
     saveBackup("yesterday", 1, 60, "nightly", null);
     var newest = saveBackup("today", 0, 80, "nightly", null);
-    var emptyDirectory = Files.createDirectory(folder.resolve("nothing"));
-    for (long after = 20; after < 100; after += 20) {
-      log().upload(after, after + 20, NOW, emptyDirectory);
-    }
+    archiveSegmentsAfter(20, 40, 60, 80);
 
     var removed = new BackupPruner(repository(), new BackupRetention(2, 7, NOW)).prune(newest);
 
@@ -94,16 +99,13 @@ class BackupPrunerTest {
         .containsExactly(40L, 60L, 80L);
   }
 
-  /** The pruner cannot tell a deleted schedule from one that rarely takes a backup. */
+  /** Schedules in one storage path share the log archive, so the oldest backup of any counts. */
   @Test
   void anotherScheduleInThePathKeepsItsBackupsAndTheirLogArchive() throws IOException {
     saveBackup("last-month", 40, 40, "monthly", null);
     saveBackup("expired", 9, 60, "nightly", null);
     var newest = saveBackup("today", 0, 80, "nightly", null);
-    var emptyDirectory = Files.createDirectory(folder.resolve("nothing"));
-    for (long after = 20; after < 100; after += 20) {
-      log().upload(after, after + 20, NOW, emptyDirectory);
-    }
+    archiveSegmentsAfter(20, 40, 60, 80);
 
     new BackupPruner(repository(), new BackupRetention(1, 0, NOW)).prune(newest);
 
@@ -179,10 +181,7 @@ class BackupPrunerTest {
     saveBackup("data-held", 3, 20, "nightly", null);
     saveBackup("free", 2, 40, "nightly", null);
     var newest = saveBackup("today", 0, 80, "nightly", null);
-    var emptyDirectory = Files.createDirectory(folder.resolve("nothing"));
-    for (long after = 20; after < 100; after += 20) {
-      log().upload(after, after + 20, NOW, emptyDirectory);
-    }
+    archiveSegmentsAfter(20, 40, 60, 80);
     var repository = withImmutableFiles("^held-|^data-held.*gz|^uid\\.0+14\\.");
 
     var result = new BackupPruner(repository, new BackupRetention(1, 0, NOW)).prune(newest);
