@@ -27,9 +27,9 @@ import org.apache.zookeeper.ZooKeeper;
  * for the disk, which would hide a difference.
  */
 final class AccessBench implements Benchmark {
-  private static final int ROUNDS = 2 * Integer.getInteger("quorate.bench.runs", 5);
-  private static final int WARM_UP_ROUNDS = 3;
-  private static final Duration SAMPLE = Duration.ofSeconds(2);
+  private static final int ROUNDS = 6 * Integer.getInteger("quorate.bench.runs", 5);
+  private static final int WARM_UP_ROUNDS = 8;
+  private static final Duration SAMPLE = Duration.ofMillis(700);
   private static final int SUBTREES = 100;
   private static final int REVOKED_LOGINS = 100;
   private static final int CLIENTS = 10;
@@ -53,6 +53,8 @@ final class AccessBench implements Benchmark {
               "writes",
               (client, path, done) ->
                   client.setData(path, VALUE, -1, (code, _, _, _) -> done.accept(code), null)));
+
+  private boolean hasRecords;
 
   private interface Request {
     void send(ZooKeeper client, String path, IntConsumer onResult);
@@ -116,7 +118,12 @@ final class AccessBench implements Benchmark {
 
   private void measureLoads(SuperuserAccess access, boolean withRecords, boolean counts)
       throws RequestFailedException, InterruptedException {
-    setRecords(access, withRecords);
+    if (hasRecords != withRecords) {
+      setRecords(access, withRecords);
+      hasRecords = withRecords;
+      // The change has left work for the garbage collector and the compiler.
+      measureRate(loads.getFirst().request());
+    }
     for (var load : loads) {
       double rate = measureRate(load.request());
       if (counts) {

@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -16,8 +18,8 @@ import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.ZKDatabase;
 
 /**
- * Looks up the access records in a server's data. Nothing is cached, so an election or a sync needs
- * no handling. The operator's class AccessRecords defines the format.
+ * Looks up the access records in a server's data. No record is cached, so an election or a sync
+ * needs no handling. The operator's class AccessRecords defines the format.
  */
 public final class StoredRecords {
   static final String TOP = "Top";
@@ -36,6 +38,11 @@ public final class StoredRecords {
 
   private static final List<ACL> READ_ONLY =
       Collections.singletonList(new ACL(Perms.READ, new Id("world", "anyone")));
+
+  /** Saves a hash for each request. It is emptied when full, because clients choose the keys. */
+  private static final Map<Id, String> RECORD_PATHS = new ConcurrentHashMap<>();
+
+  private static final int MAX_RECORD_PATHS = 2048;
 
   private StoredRecords() {}
 
@@ -77,8 +84,15 @@ public final class StoredRecords {
     if (database.getNode(REVOKED) == null) {
       return false;
     }
-    return logins.size() > MAX_LOGINS
-        || logins.stream().anyMatch(login -> isRevoked(database, login));
+    if (logins.size() > MAX_LOGINS) {
+      return true;
+    }
+    for (Id login : logins) {
+      if (isRevoked(database, login)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isRevoked(ZKDatabase database, Id login) {
@@ -86,8 +100,20 @@ public final class StoredRecords {
     if (login.getScheme().equals("ip") || login.getId().length() > MAX_LOGIN_LENGTH) {
       return false;
     }
-    String name = fingerprint(login);
-    return database.getNode(REVOKED + "/" + name.charAt(0) + "/" + name) != null;
+    return database.getNode(recordPath(login)) != null;
+  }
+
+  private static String recordPath(Id login) {
+    String path = RECORD_PATHS.get(login);
+    if (path == null) {
+      String name = fingerprint(login);
+      path = REVOKED + "/" + name.charAt(0) + "/" + name;
+      if (RECORD_PATHS.size() >= MAX_RECORD_PATHS) {
+        RECORD_PATHS.clear();
+      }
+      RECORD_PATHS.put(new Id(login.getScheme(), login.getId()), path);
+    }
+    return path;
   }
 
   private static String fingerprint(Id login) {
