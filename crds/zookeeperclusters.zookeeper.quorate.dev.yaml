@@ -347,6 +347,9 @@ spec:
                     - message: "logging.loggers: invalid logger name; use only letters, digits and . _ $, for example org.apache.zookeeper.server.quorum"
                       rule: "self.all(k,k.matches('^[A-Za-z0-9_.$]{1,200}$'))"
                 type: object
+              memberTls:
+                description: "Whether members use mutual TLS (mTLS) with each other. If false, any pod that reaches ports 2888 and 3888 can read and change all data, so restrict them, for example with a service mesh. A change causes three rolling restarts. Default: true. Changing this field causes a rolling restart."
+                type: boolean
               migrateFrom:
                 description: "Migrates the data and client sessions of an external (source) ensemble to this one. It has no effect once no source server is a voter. Changing its fields adds or removes members, one at a time."
                 properties:
@@ -1963,7 +1966,7 @@ spec:
                 - message: "storage.log: cannot be added or removed after creation; revert the change, or migrate to a new ensemble"
                   rule: "has(self.log)==has(oldSelf.log)"
               tls:
-                description: "Enables TLS, by default with certificates that the operator issues. Enabling or disabling TLS on a running ensemble causes three automatic rolling restarts. The operator's Secrets stay when you remove this object or its fields. If unset, all traffic is plaintext, including passwords."
+                description: "Enables TLS for clients, by default with certificates that the operator issues. Adding or removing this object causes one or two rolling restarts. The operator's Secrets stay when you remove this object or its fields. If unset, clients use plaintext, including for passwords."
                 properties:
                   certificate:
                     description: "Presents a certificate from cert-manager or from your own Secret to clients. If unset, the operator issues the certificate. Adding or removing this object causes a rolling restart. Changing its fields takes effect without a restart."
@@ -2080,6 +2083,8 @@ spec:
               rule: has(self.storage)
             - message: "stopped: not allowed with Ephemeral storage, because all data would be lost; remove stopped, or delete the ZookeeperCluster"
               rule: "!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!='Ephemeral'"
+            - message: "memberTls: cannot be false while tls is set, because clients' data would travel in plaintext between members; remove one of the two"
+              rule: "!has(self.memberTls)||self.memberTls||!has(self.tls)"
             description: Desired state of the ensemble.
           status:
             properties:
@@ -2830,6 +2835,8 @@ spec:
                     - message: "logging.loggers: invalid logger name; use only letters, digits and . _ $, for example org.apache.zookeeper.server.quorum"
                       rule: "self.all(k,k.matches('^[A-Za-z0-9_.$]{1,200}$'))"
                 type: object
+              memberTls:
+                type: boolean
               migrateFrom:
                 properties:
                   servers:
@@ -4410,6 +4417,8 @@ spec:
               rule: has(self.storage)
             - message: "stopped: not allowed with Ephemeral storage, because all data would be lost; remove stopped, or delete the ZookeeperCluster"
               rule: "!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!='Ephemeral'"
+            - message: "memberTls: cannot be false while tls is set, because clients' data would travel in plaintext between members; remove one of the two"
+              rule: "!has(self.memberTls)||self.memberTls||!has(self.tls)"
           status:
             properties:
               advisories:

@@ -2655,6 +2655,13 @@ spec:
                         digits and . _ $, for example org.apache.zookeeper.server.quorum'
                       rule: self.all(k,k.matches('^[A-Za-z0-9_.$]{1,200}$'))
                 type: object
+              memberTls:
+                description: 'Whether members use mutual TLS (mTLS) with each other.
+                  If false, any pod that reaches ports 2888 and 3888 can read and
+                  change all data, so restrict them, for example with a service mesh.
+                  A change causes three rolling restarts. Default: true. Changing
+                  this field causes a rolling restart.'
+                type: boolean
               migrateFrom:
                 description: Migrates the data and client sessions of an external
                   (source) ensemble to this one. It has no effect once no source server
@@ -4526,11 +4533,11 @@ spec:
                     revert the change, or migrate to a new ensemble'
                   rule: has(self.log)==has(oldSelf.log)
               tls:
-                description: Enables TLS, by default with certificates that the operator
-                  issues. Enabling or disabling TLS on a running ensemble causes three
-                  automatic rolling restarts. The operator's Secrets stay when you
-                  remove this object or its fields. If unset, all traffic is plaintext,
-                  including passwords.
+                description: Enables TLS for clients, by default with certificates
+                  that the operator issues. Adding or removing this object causes
+                  one or two rolling restarts. The operator's Secrets stay when you
+                  remove this object or its fields. If unset, clients use plaintext,
+                  including for passwords.
                 properties:
                   certificate:
                     description: Presents a certificate from cert-manager or from
@@ -4692,6 +4699,10 @@ spec:
             - message: 'stopped: not allowed with Ephemeral storage, because all data
                 would be lost; remove stopped, or delete the ZookeeperCluster'
               rule: '!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!=''Ephemeral'''
+            - message: 'memberTls: cannot be false while tls is set, because clients''
+                data would travel in plaintext between members; remove one of the
+                two'
+              rule: '!has(self.memberTls)||self.memberTls||!has(self.tls)'
           status:
             default:
               observedGeneration: -1
@@ -5521,6 +5532,8 @@ spec:
                         digits and . _ $, for example org.apache.zookeeper.server.quorum'
                       rule: self.all(k,k.matches('^[A-Za-z0-9_.$]{1,200}$'))
                 type: object
+              memberTls:
+                type: boolean
               migrateFrom:
                 properties:
                   servers:
@@ -7178,6 +7191,10 @@ spec:
             - message: 'stopped: not allowed with Ephemeral storage, because all data
                 would be lost; remove stopped, or delete the ZookeeperCluster'
               rule: '!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!=''Ephemeral'''
+            - message: 'memberTls: cannot be false while tls is set, because clients''
+                data would travel in plaintext between members; remove one of the
+                two'
+              rule: '!has(self.memberTls)||self.memberTls||!has(self.tls)'
           status:
             default:
               observedGeneration: -1

@@ -100,7 +100,7 @@
     - name: renew-authorities
       object: ZookeeperCluster
       writers: [user]
-      readers: [TlsMapper]
+      readers: [EnsembleMapper]
       ifLost: A step that has not begun is no longer requested.
     - name: restore
       object: ZookeeperCluster
@@ -252,10 +252,16 @@
       object: pod, template
       meaning: The server's TLS stage.
       writers: [TlsTemplate]
-      readers: [PodReader, ObservedPodTemplate]
+      readers: [TlsStage]
       ifLost: >-
         The server counts as plaintext. The operator contacts it without TLS, and **the stage for new pods falls back to the one
         after plaintext**.
+    - name: client-tls
+      object: pod, template
+      meaning: The server has `tls`, but accepts no TLS from clients (`None`), or is about to stop that (`Closing`).
+      writers: [TlsTemplate]
+      readers: [ClientTls]
+      ifLost: The server counts as accepting TLS clients, so the operator may try to connect to its port 2281.
     - name: plaintext
       object: pod, template
       meaning: The server rejects plaintext sessions.
@@ -894,6 +900,12 @@
       writers: [EnsembleCas]
       readers: [EnsembleCas, TlsReader]
       ifLost: The rotation is reported as complete, although **members can accept old certificates for some minutes**.
+    - name: members-only
+      object: Secret `<name>-ca`
+      meaning: No client has received these CAs yet.
+      writers: [EnsembleCas]
+      readers: [EnsembleCas]
+      ifLost: A certificate in a new `spec.tls.certificate` counts as a change of CA, and waits for applications.
 
 - title: Files on the volumes
   kind: FILE

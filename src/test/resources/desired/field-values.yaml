@@ -80,6 +80,7 @@ networkPolicy.monitoring: {from: [{podSelector: {matchLabels: {app: prometheus}}
 
 observers.replicas: {from: 2, to: 3}
 
+memberTls: {from: true, to: false}
 tls.clients: {from: Accepted, to: Required}
 tls.names: {from: [zk.example.com], to: [203.0.113.7], given: {tls: {clients: Accepted}}}
 tls.metrics: {from: Accepted, to: Required, given: {version: 3.10.0, tls: {clients: Accepted}}}

@@ -196,6 +196,11 @@
     - set: {tls: {clients: Accepted}}
       stays: {paths: "Secret/zk-(ca|tls|client-tls)/.*", says: Secrets stay}
 
+- name: without-member-tls
+  ensemble: {replicas: 3}
+  edits:
+    - set: {memberTls: false}
+
 - name: tls
   needs: [certificate]
   ensemble: {version: 3.10.0, tls: {clients: Accepted}}

@@ -44,6 +44,7 @@ setups:
       - {field: stopped, wrong: true, outcome: {reports: Paused=True Stopped, outage: true}}
       - {field: jvm.heap, wrong: 512Mi, outcome: {reports: [InvalidSpec, spec.jvm.heap]}}
       - {field: jvm.options, wrong: [-XX:+UseG1], outcome: {reports: [CrashLoop, UseG1]}}
+      - {field: memberTls, wrong: false, with: {tls: {clients: Accepted}}, outcome: rejected}
       - {field: tls.clients, wrong: Required, outcome: {reports: Ready=True, outage: true}, edit: {reports: SwitchingTls}}
       - {field: sasl.clients, wrong: Required, outcome: {reports: Ready=True, outage: true}, edit: {reports: ConfigurationChanged}}
       - field: rollout.paused

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** TLS between the members, and between members and clients ({@code spec.tls}). */
+/** TLS between members and clients ({@code spec.tls}). */
 @ResourcePart
 public record TlsSpec(
     @JsonPropertyDescription(

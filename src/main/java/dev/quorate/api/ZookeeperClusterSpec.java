@@ -31,6 +31,11 @@ import java.util.Map;
     message =
         "stopped: not allowed with Ephemeral storage, because all data would be lost;"
             + " remove stopped, or delete the ZookeeperCluster")
+@ValidationRule(
+    value = "!has(self.memberTls) || self.memberTls || !has(self.tls)",
+    message =
+        "memberTls: cannot be false while tls is set, because clients' data would travel in"
+            + " plaintext between members; remove one of the two")
 public record ZookeeperClusterSpec(
     @JsonPropertyDescription(
             "ZooKeeper version, which selects the default image and the configuration."
@@ -90,10 +95,16 @@ public record ZookeeperClusterSpec(
             "Settings of the Service <name>-client, to which clients connect on port 2181.")
         ClientServiceSpec clientService,
     @JsonPropertyDescription(
-            "Enables TLS, by default with certificates that the operator issues. Enabling or"
-                + " disabling TLS on a running ensemble causes three automatic rolling restarts."
+            "Whether members use mutual TLS (mTLS) with each other. If false, any pod that reaches"
+                + " ports 2888 and 3888 can read and change all data, so restrict them, for example"
+                + " with a service mesh. A change causes three rolling restarts. Default: true.")
+        @Change(Cost.ROLLING_RESTART)
+        Boolean memberTls,
+    @JsonPropertyDescription(
+            "Enables TLS for clients, by default with certificates that the operator issues. Adding or"
+                + " removing this object causes one or two rolling restarts."
                 + " The operator's Secrets stay when you remove this object or its fields. If"
-                + " unset, all traffic is plaintext, including passwords.")
+                + " unset, clients use plaintext, including for passwords.")
         TlsSpec tls,
     @JsonPropertyDescription(
             "Enables SASL authentication of clients, with DIGEST-MD5 or Kerberos. Adding or removing"
@@ -168,6 +179,7 @@ public record ZookeeperClusterSpec(
         logging,
         storage,
         clientService,
+        memberTls,
         tls,
         sasl,
         networkPolicy,

@@ -1,6 +1,7 @@
 package dev.quorate.model;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,7 +14,8 @@ import java.util.TreeSet;
  * the rendering of Kubernetes objects read the spec through this record.
  *
  * @param voters the number of voters; odd, 1 to 9
- * @param tls the TLS settings; empty for plaintext only
+ * @param memberTls whether members should use TLS with each other; true if {@code tls} is present
+ * @param tls the TLS settings for clients; empty if they use plaintext
  * @param auth SASL, additional CAs, and the credentials of adopted servers
  */
 public record Ensemble(
@@ -24,6 +26,7 @@ public record Ensemble(
     Observers observers,
     StorageSettings storage,
     Access access,
+    boolean memberTls,
     Optional<TlsSettings> tls,
     Requests requests,
     PodSettings pod,
@@ -111,13 +114,16 @@ public record Ensemble(
    *     quorum
    * @param newHistory a request to continue from one member's data or from a backup
    * @param layoutConfirmed whether the user has checked the directories of the servers to adopt
+   * @param renewCasAt if the next step of a CA rotation was prepared before this time, it does not
+   *     wait
    */
   public record Requests(
       boolean stopped,
       Optional<String> restartAt,
       Optional<RestoreSource> restore,
       Optional<NewHistoryRequest> newHistory,
-      boolean layoutConfirmed) {}
+      boolean layoutConfirmed,
+      Optional<Instant> renewCasAt) {}
 
   /** The settings that control how and when members are changed. */
   public record Rollout(
@@ -222,6 +228,7 @@ public record Ensemble(
         observers,
         storage,
         access,
+        memberTls,
         tls,
         requests,
         pod,
@@ -244,6 +251,7 @@ public record Ensemble(
         observers,
         storage,
         access,
+        memberTls,
         tls.map(TlsSettings::withoutDelays),
         requests,
         pod,
@@ -259,7 +267,7 @@ public record Ensemble(
    */
   public TlsStage tlsStage() {
     if (tls.isEmpty()) {
-      return TlsStage.PLAIN;
+      return memberTls ? TlsStage.REQUIRED : TlsStage.PLAIN;
     }
     return auth.previousServers().filter(servers -> servers.tlsSecret().isEmpty()).isPresent()
         ? TlsStage.ACCEPTING

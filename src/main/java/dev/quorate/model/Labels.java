@@ -173,6 +173,9 @@ public final class Labels {
   /** Pod annotation: the server's {@link TlsStage}; absent for plaintext. */
   public static final String TLS = GROUP + "/tls";
 
+  /** Pod annotation: the server's {@link ClientTls}; absent if {@link #TLS} implies it. */
+  public static final String CLIENT_TLS = GROUP + "/client-tls";
+
   /** Pod annotation: {@code "refused"} if the server rejects plaintext sessions. */
   public static final String PLAINTEXT = GROUP + "/plaintext";
 

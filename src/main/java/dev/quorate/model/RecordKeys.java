@@ -119,5 +119,8 @@ public final class RecordKeys {
   /** The name of the client CA that a rotation has removed; empty once no member trusts it. */
   public static final String REMOVED_CLIENT_CA = "removed-client-ca";
 
+  /** Entry of the CA Secret: {@code "true"} until clients first get these CAs. */
+  public static final String MEMBERS_ONLY = "members-only";
+
   private RecordKeys() {}
 }

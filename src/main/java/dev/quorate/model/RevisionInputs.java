@@ -23,6 +23,7 @@ public record RevisionInputs(@JsonValue SortedMap<String, String> values) {
   public static final String CONFIG_PREFIX = "spec.config.";
   public static final String POD_PREFIX = "spec.pod.";
   public static final String TLS_STAGE = "tlsStage";
+  public static final String CLIENT_TLS = "clientTls";
   public static final String SASL_STAGE = "saslStage";
   public static final String SERVER_CERTIFICATE = "serverCertificate";
 
@@ -39,6 +40,10 @@ public record RevisionInputs(@JsonValue SortedMap<String, String> values) {
 
   public Optional<String> restartAt() {
     return Optional.ofNullable(values.get(RESTART_AT));
+  }
+
+  public boolean usesTls() {
+    return values.containsKey(TLS_STAGE);
   }
 
   /** Returns the names of the settings that were added, removed or changed. */

@@ -1,14 +1,13 @@
 package dev.quorate.model;
 
 import dev.quorate.api.TlsMetrics;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The validated TLS settings of an ensemble.
+ * The validated form of {@code spec.tls}, which decides what clients use.
  *
  * @param required whether plaintext sessions are rejected
  * @param externalNames the host names that clients outside the Kubernetes cluster use for the
@@ -16,8 +15,6 @@ import java.util.TreeSet;
  * @param certificate the source of the certificate presented to clients; empty if the operator
  *     issues it
  * @param forceRejectPlaintext whether to reject plaintext even while clients still use it
- * @param renewCasAt if the next step of a CA rotation was prepared before this time, it does not
- *     wait for applications
  * @param metrics how the members serve metrics
  */
 public record TlsSettings(
@@ -25,7 +22,6 @@ public record TlsSettings(
     SortedSet<String> externalNames,
     Optional<CertificateSource> certificate,
     boolean forceRejectPlaintext,
-    Optional<Instant> renewCasAt,
     TlsMetrics metrics) {
 
   public TlsSettings {
@@ -34,6 +30,6 @@ public record TlsSettings(
 
   /** Returns a copy that does not wait for plaintext clients to disconnect. */
   TlsSettings withoutDelays() {
-    return new TlsSettings(required, externalNames, certificate, true, renewCasAt, metrics);
+    return new TlsSettings(required, externalNames, certificate, true, metrics);
   }
 }

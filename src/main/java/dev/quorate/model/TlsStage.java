@@ -1,6 +1,7 @@
 package dev.quorate.model;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,10 +12,7 @@ import java.util.Optional;
 public enum TlsStage {
   /** Plaintext only. */
   PLAIN("Plain"),
-  /**
-   * Accepts TLS and plaintext from other members, and connects in plaintext. From this stage on,
-   * clients may use TLS.
-   */
+  /** Accepts TLS and plaintext from other members, and connects in plaintext. */
   ACCEPTING("Accepting"),
   /** Connects with TLS, and still accepts TLS and plaintext. */
   DIALLING("Dialling"),
@@ -40,9 +38,19 @@ public enum TlsStage {
     return Arrays.stream(values()).filter(stage -> stage.text.equals(text)).findFirst();
   }
 
-  /** Returns whether clients can use TLS. */
-  public boolean servesTls() {
+  /** Returns the stage in the annotations of a pod or a pod template. */
+  public static TlsStage of(Map<String, String> annotations) {
+    return parse(annotations.get(Labels.TLS)).orElse(PLAIN);
+  }
+
+  /** Returns whether the server needs certificates. */
+  public boolean usesTls() {
     return this != PLAIN;
+  }
+
+  /** Returns whether servers at these two stages can communicate. */
+  public boolean isCompatibleWith(TlsStage other) {
+    return other == this || other == next() || other == previous();
   }
 
   /** Returns the next stage towards TLS, or this stage if it is the last. */

@@ -43,11 +43,13 @@ public record Topology(
    * How new pods protect their ports.
    *
    * @param tls the step of the switch between plaintext and TLS that new pods run with
+   * @param clientTls whether new pods accept TLS from clients
    * @param auth the SASL stage of new pods, and what they do with the credentials of adopted
    *     servers
    */
-  public record Security(TlsStage tls, AuthStage auth, Set<Flag> flags) {
-    public static final Security NONE = new Security(TlsStage.PLAIN, AuthStage.NONE, Set.of());
+  public record Security(TlsStage tls, ClientTls clientTls, AuthStage auth, Set<Flag> flags) {
+    public static final Security NONE =
+        new Security(TlsStage.PLAIN, ClientTls.NONE, AuthStage.NONE, Set.of());
 
     /** A property of the members or their clients. */
     public enum Flag {
@@ -59,6 +61,12 @@ public record Topology(
       ADMIN_ON_LOOPBACK,
       /** An existing pod rejects plaintext clients. */
       TLS_ONLY_MEMBER,
+      /** An existing pod or pod template is not {@link ClientTls#OPEN}. */
+      CLIENT_TLS_INCOMPLETE,
+      /** The only voter does not require TLS yet, and is never restarted for that. */
+      AWAITS_RESTART_FOR_TLS,
+      /** That voter's next pod requires TLS, although the running one is at an earlier stage. */
+      SKIPS_TLS_STAGES,
       /** Members still trust additional CAs while TLS is being disabled. */
       KEEPS_CLIENT_CAS,
       /** The ensemble needs members that enforce access rules. */
@@ -79,7 +87,15 @@ public record Topology(
       } else {
         changed.remove(flag);
       }
-      return new Security(tls, auth, Collections.unmodifiableSet(changed));
+      return new Security(tls, clientTls, auth, Collections.unmodifiableSet(changed));
+    }
+
+    /** Returns whether every member accepts TLS from clients, so that clients may rely on it. */
+    public boolean acceptsTlsClients() {
+      return has(Flag.TLS_ONLY_MEMBER)
+          || (clientTls == ClientTls.OPEN
+              && tls.compareTo(TlsStage.DIALLING) >= 0
+              && !has(Flag.CLIENT_TLS_INCOMPLETE));
     }
   }
 
@@ -141,12 +157,20 @@ public record Topology(
 
   /** Returns a copy that has reached at least this stage. */
   public Topology advanceAccessRules(AccessRulesStage stage) {
-    var advanced =
+    return with(
         switch (stage) {
           case NONE -> security;
           case WANTED -> security.with(Security.Flag.WANTS_ACCESS_RULES, true);
           case REQUIRED -> security.with(Security.Flag.REQUIRES_ACCESS_RULES, true);
-        };
+        });
+  }
+
+  /** Returns a copy whose pods are at a different TLS stage. */
+  public Topology withTls(TlsStage stage) {
+    return with(new Security(stage, security.clientTls(), security.auth(), security.flags()));
+  }
+
+  private Topology with(Security changed) {
     return new Topology(
         voterReplicas,
         observerReplicas,
@@ -154,7 +178,7 @@ public record Topology(
         formed,
         maxUnavailable,
         addresses,
-        advanced,
+        changed,
         data,
         podDnsMode);
   }
@@ -174,6 +198,10 @@ public record Topology(
 
   public TlsStage tls() {
     return security.tls();
+  }
+
+  public ClientTls clientTls() {
+    return security.clientTls();
   }
 
   public AuthStage auth() {

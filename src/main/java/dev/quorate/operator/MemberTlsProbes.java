@@ -4,6 +4,7 @@ import dev.quorate.ensemble.certificate.CertificateReloadProbe;
 import dev.quorate.ensemble.observe.SessionsAtRiskCounter;
 import dev.quorate.ensemble.observe.TlsReader;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.ClientTls;
 import dev.quorate.zookeeper.AdminServerClient;
 import dev.quorate.zookeeper.ParsedResponse;
 import java.time.Duration;
@@ -21,8 +22,12 @@ import java.util.Map;
 record MemberTlsProbes(Duration timeout, SessionsAtRiskCounter plaintextCounter)
     implements TlsReader.TlsProbes {
   @Override
-  public boolean hasLoadedCertificates(String address, Map<String, String> secretData) {
-    return new CertificateReloadProbe(timeout).hasReloaded(address, secretData);
+  public boolean hasLoadedCertificates(
+      String address, ClientTls clientTls, Map<String, String> secretData) {
+    var probe = new CertificateReloadProbe(timeout);
+    return clientTls.hasPort()
+        ? probe.hasReloaded(address, secretData)
+        : probe.hasReloadedForMembers(address, secretData);
   }
 
   @Override

@@ -62,6 +62,10 @@ poll_certificates() {
   done
 }
 
+serves_tls_clients() {
+  grep -q '^secureClientPort=' "$QUORATE_CONFIG_DIR/zoo.cfg"
+}
+
 # The extension needs Java 11.
 can_load_extension() {
   ! grep -qs '^JAVA_VERSION="1\.' "${JAVA_HOME:-}/release"
@@ -84,14 +88,14 @@ log_sessions_at_risk() {
   if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/count-plaintext") != true ]]; then
     return 0
   fi
-  if ! can_load_extension || refuses_plaintext; then
+  if ! serves_tls_clients || ! can_load_extension || refuses_plaintext; then
     return 0
   fi
   sessions=$(list_session_security) || return 1
   if [[ -n $was_interrupted ]]; then
     return 0
   fi
-  if grep -q '^sslQuorum=false$' "$QUORATE_CONFIG_DIR/zoo.cfg"; then # the last stage before TLS is off
+  if [[ -n ${QUORATE_COUNT_TLS_SESSIONS:-} ]]; then
     say "sessions with TLS: $(grep '"tls" :' <<<"$sessions" | grep -cvE '"(none|CN=quorate)"')"
   else
     say "sessions without mutual TLS: $(grep -cE '"tls" : "(none|anonymous)"' <<<"$sessions")"
@@ -107,12 +111,20 @@ prepare_certificates() {
   poll_certificates &
 }
 
-# The certificate for clients is in a separate file, server.pem, if it was not issued by the operator.
 tls_configuration() {
-  local server=$TLS_COPIES/server.pem member=$TLS_COPIES/member.pem
+  local member=$TLS_COPIES/member.pem
   if presents_previous_certificate; then
     member=$TLS_COPIES/previous-member.pem
   fi
+  printf '%s\n' "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$TLS_COPIES/ca.pem"
+  if serves_tls_clients; then
+    client_tls_configuration
+  fi
+}
+
+# The certificate for clients is in a separate file, server.pem, if it was not issued by the operator.
+client_tls_configuration() {
+  local server=$TLS_COPIES/server.pem
   if [[ ! -e $server ]]; then
     server=$TLS_COPIES/member.pem
   fi
@@ -122,8 +134,7 @@ tls_configuration() {
   if [[ -n $address ]]; then
     printf '%s\n' "secureClientPortAddress=$address"
   fi
-  printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$TLS_COPIES/clients-ca.pem" \
-    "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$TLS_COPIES/ca.pem"
+  printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$TLS_COPIES/clients-ca.pem"
   # Monitoring connects with names that only the member certificate contains. The server does not start without a trust store,
   # although none is needed here, or without the empty passwords.
   if grep -q '^metricsProvider\.httpsPort=' "$QUORATE_CONFIG_DIR/zoo.cfg"; then

@@ -75,12 +75,7 @@ class MonitoringFilesTest {
   void podMonitorScrapesEncryptedMetricsByHostName() throws IOException {
     var tlsSettings =
         new TlsSettings(
-            true,
-            Collections.emptySortedSet(),
-            Optional.empty(),
-            false,
-            Optional.empty(),
-            TlsMetrics.REQUIRED);
+            true, Collections.emptySortedSet(), Optional.empty(), false, TlsMetrics.REQUIRED);
     var ensemble = Ensembles.of(3).version("3.10.0").tls(tlsSettings).build();
     var pod =
         Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())

@@ -198,7 +198,7 @@ class QuietLifeE2E extends NodeTestBase {
   }
 
   private void enableTls() {
-    change("{\"tls\":{\"clients\":\"Accepted\"}}", 3);
+    change("{\"tls\":{\"clients\":\"Accepted\"}}", 1);
     zk.awaitCondition("Encrypted", "True AsExpected");
   }
 

@@ -28,7 +28,9 @@ class TlsE2E extends NodeTestBase {
   @BeforeAll
   void install() throws Exception {
     setUpInNamespace(NAMESPACE);
-    zk.apply(TestEnvironment.threeMemberManifest());
+    zk.apply(
+        TestEnvironment.threeMemberManifest()
+            .replace("\nspec:\n", "\nspec:\n  memberTls: false\n"));
     zk.patchSpec("{\"version\":\"3.9.5\"}");
     zk.awaitReady();
   }
@@ -62,7 +64,7 @@ class TlsE2E extends NodeTestBase {
   @Order(1)
   void runningEnsembleSwitchesToTls(TestReporter reporter) throws Exception {
     try (var clients = ClientLoad.start(zk::addresses)) {
-      var accepted = "{\"tls\":{\"clients\":\"Accepted\"}}";
+      var accepted = "{\"memberTls\":null,\"tls\":{\"clients\":\"Accepted\"}}";
       applyAndAssertRestarts("plain to Accepted", accepted, STAGES, ENCRYPTED, clients, reporter);
       clients.assertGuaranteesKept(reporter);
     }
@@ -97,7 +99,7 @@ class TlsE2E extends NodeTestBase {
     try (var clients = ClientLoad.start(zk::addresses);
         var _ = new SlowlyTerminatingPod(cluster, NAMESPACE, zk.followers().getFirst())) {
       applyAndAssertRestarts(
-          "Accepted to plain, a pod is held", "{\"tls\":null}", STAGES, "", clients, reporter);
+          "Accepted to plain, a pod is held", "{\"tls\":null}", 2, ENCRYPTED, clients, reporter);
       clients.assertGuaranteesKept(reporter);
     }
   }
@@ -112,8 +114,9 @@ class TlsE2E extends NodeTestBase {
       var accepted =
           "{\"tls\":{\"clients\":\"Accepted\",\"trustedCAs\":[{\"secretName\":\"company\"}]}}";
       applyAndAssertRestarts(
-          "plain to Accepted, a pod is held", accepted, STAGES, ENCRYPTED, clients, reporter);
-      applyAndAssertRestarts("back to plain", "{\"tls\":null}", STAGES, "", clients, reporter);
+          "plain to Accepted, a pod is held", accepted, 1, ENCRYPTED, clients, reporter);
+      applyAndAssertRestarts(
+          "back to plain", "{\"tls\":null,\"memberTls\":false}", STAGES, "", clients, reporter);
       clients.assertGuaranteesKept(reporter);
     }
   }

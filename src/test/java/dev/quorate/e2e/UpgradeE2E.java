@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.model.Labels;
 import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.scenario.load.ClientLoad;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Tag;
@@ -29,14 +29,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades from an earlier operator to the current one under client load. The upgrade must restart
- * each member once if the ensemble has a user, and otherwise none. The next change must restart
- * each member once. Users keep their credentials. {@code dev/install/released-images} builds the
- * earlier operators.
+ * each member three times to switch to TLS, and with TLS only once if the ensemble has a user. The
+ * next change must restart each member once. Users keep their credentials. {@code
+ * dev/install/released-images} builds the earlier operators.
  */
 @Tag("node")
 class UpgradeE2E {
   private static final String NAMESPACE = "e2e-upgrade";
   private static final int MEMBERS = 3;
+  private static final int TLS_STAGES = 3;
   private static final String OPEN_CHILD = "/orders/open";
 
   /** {@code -Dquorate.manifest=target/release/install.yaml} upgrades to a release. */
@@ -71,10 +72,9 @@ class UpgradeE2E {
   }
 
   private static Stream<Arguments> specVariants(Path manifest) {
-    var plain = Arguments.of(manifest, "# the default version of that release", false);
+    var plain = Arguments.of(manifest, "# the default version of that release", TLS_STAGES);
     return supportsTls(manifest)
-        ? Stream.of(
-            plain, Arguments.of(manifest, "version: 3.9.5\n  tls: {clients: Accepted}", true))
+        ? Stream.of(plain, Arguments.of(manifest, "version: 3.9.5\n  tls: {clients: Accepted}", 1))
         : Stream.of(plain);
   }
 
@@ -88,8 +88,8 @@ class UpgradeE2E {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void operatorUpgradeRestartsMembersOnlyForUsersAndNextChangeRollsOutNormally(
-      Path manifest, String spec, boolean withUser, TestReporter reporter) throws Exception {
+  void operatorUpgradeRestartsMembersOnlyForTlsAndUsersAndNextChangeRollsOutNormally(
+      Path manifest, String spec, int restarts, TestReporter reporter) throws Exception {
     try (var env = TestEnvironment.withOperatorFrom(manifest, NAMESPACE)) {
       var zk = env.zk();
       // Only v1alpha1 is served by every release.
@@ -98,16 +98,19 @@ class UpgradeE2E {
               .replace("zookeeper.quorate.dev/v1beta1", "zookeeper.quorate.dev/v1alpha1")
               .replace("spec:\n  replicas", "spec:\n  " + spec + "\n  replicas"));
       zk.awaitReady();
-      var user =
-          withUser ? ExistingUser.create(env, NAMESPACE, manifest) : Optional.<ExistingUser>empty();
-      try (var load = ClientLoad.start(zk::addresses)) {
+      var user = ExistingUser.create(env, NAMESPACE, manifest);
+      try (var load = ClientLoad.start(zk::addresses);
+          var client = env.newClient("zk-client")) {
+        client.blockUntilConnected();
+        long session = client.getZookeeperClient().getZooKeeper().getSessionId();
+        var upgraded = Instant.now();
+        assertUpgradeRestartsEachMember(env, restarts == 1 && user.isEmpty() ? 0 : restarts);
+        reporter.publishEntry(
+            "upgrade with a slowly terminating pod", load.formatTimings(upgraded));
+        user.ifPresent(_ -> awaitAccessRulesRequired(env));
+        client.checkExists().forPath("/");
+        assertThat(client.getZookeeperClient().getZooKeeper().getSessionId()).isEqualTo(session);
         var before = zk.podFingerprints();
-        if (user.isPresent()) {
-          assertUpgradeRestartsEachMemberOnce(env);
-          before = zk.podFingerprints();
-        } else {
-          env.operator().upgrade(CURRENT_MANIFEST);
-        }
         var migrate = CliRunner.using(env.cluster().kubeconfig()).run("migrate-storage-version");
         assertThat(migrate.exitCode()).as("%s", migrate).isZero();
         zk.awaitReconciliation();
@@ -124,18 +127,40 @@ class UpgradeE2E {
     }
   }
 
-  private static void assertUpgradeRestartsEachMemberOnce(TestEnvironment env) {
+  private static void assertUpgradeRestartsEachMember(TestEnvironment env, int times) {
     var zk = env.zk();
-    var before = zk.uids();
-    try (var deletions = new PodDeletionRecorder(zk)) {
+    try (var deletions = new PodDeletionRecorder(zk);
+        var _ = new SlowlyTerminatingPod(env.cluster(), NAMESPACE, zk.followers().getFirst())) {
       env.operator().upgrade(CURRENT_MANIFEST);
-      awaitNewPods(env, before);
-      awaitAccessRulesRequired(env);
+      for (int round = 1; round <= times; round++) {
+        int restarts = round * MEMBERS;
+        env.cluster()
+            .await(
+                restarts + " restarts",
+                NAMESPACE,
+                () -> deletions.othersReady().size() >= restarts);
+      }
+      awaitEncrypted(env);
       zk.awaitReconciliation();
       assertThat(deletions.othersReady())
           .as("other ready pods at each deletion")
-          .isEqualTo(Collections.nCopies(MEMBERS, MEMBERS - 1L));
+          .isEqualTo(Collections.nCopies(times * MEMBERS, MEMBERS - 1L));
     }
+  }
+
+  private static void awaitEncrypted(TestEnvironment env) {
+    env.cluster()
+        .kubectlIn(NAMESPACE, "wait", "--for=condition=Encrypted", "--timeout=10m", "zkc/zk");
+    env.zk().awaitReady();
+  }
+
+  /** An operator that saw the old CRDs would turn TLS between the members on again. */
+  private static void stopAndRollBack(TestEnvironment env, Path earlier) {
+    var cluster = env.cluster();
+    cluster.kubectlIn(cluster.operatorNamespace(), "scale", "deployment/quorate", "--replicas=0");
+    cluster.kubectlIn(
+        cluster.operatorNamespace(), "wait", "--for=delete", "--timeout=1m", "pod", "--all");
+    env.operator().upgrade(earlier);
   }
 
   private static void awaitNewPods(TestEnvironment env, Collection<String> before) {
@@ -180,8 +205,12 @@ class UpgradeE2E {
 
       var protect = "{\"spec\":{\"protect\":\"Everything\"}}";
       env.cluster().kubectlIn(NAMESPACE, "patch", "zkznode/orders", "--type=merge", "-p", protect);
+      zk.patchSpec("{\"memberTls\":false}");
+      zk.awaitObservedGeneration();
+      env.cluster()
+          .kubectlIn(NAMESPACE, "wait", "--for=condition=Ready", "--timeout=10m", "zkc/zk");
       var pods = zk.podFingerprints();
-      env.operator().upgrade(earlier);
+      stopAndRollBack(env, earlier);
       zk.awaitReconciliation();
       assertThat(zk.podFingerprints()).as("the member pods after the rollback").isEqualTo(pods);
 
@@ -190,7 +219,10 @@ class UpgradeE2E {
       awaitNewPods(env, uids);
       awaitOpenChildDenied(env);
 
-      assertUpgradeRestartsEachMemberOnce(env);
+      // Any write drops memberTls, which the old CRDs do not know.
+      zk.patchSpec("{\"paused\":false}");
+      assertUpgradeRestartsEachMember(env, TLS_STAGES);
+      awaitAccessRulesRequired(env);
       awaitOpenChildDenied(env);
     }
   }
@@ -259,15 +291,13 @@ class UpgradeE2E {
       try (var _ = ClientLoad.start(env.zk()::addresses)) {
         env.operator().upgrade(CURRENT_MANIFEST);
         cluster.kubectlIn(NAMESPACE, "wait", "--for=delete", "--timeout=5m", "pod/log-log");
+        awaitEncrypted(env);
         cluster.await(
-            NAMESPACE,
-            () ->
-                assertThat(cluster.kubectlIn(NAMESPACE, "logs", "log-log-r2"))
-                    .contains("restorable times"));
+            NAMESPACE, () -> assertThat(logOfOnlyLogPod(env)).contains("restorable times"));
       }
 
-      // The new pod may need a new base backup, but the old one covers the time until then.
-      var log = cluster.kubectlIn(NAMESPACE, "logs", "log-log-r2");
+      // Each new pod may need a new base backup, but the previous one covers the time until then.
+      var log = logOfOnlyLogPod(env);
       assertThat(log.lines().flatMap(line -> ArchiveCoverage.parse(line).stream()))
           .as(log)
           .isNotEmpty()
@@ -278,6 +308,16 @@ class UpgradeE2E {
           .isEqualTo(readySince);
       assertThat(cluster.kubectlIn(NAMESPACE, "get", "zkbackup", "-o=name")).isEqualTo(backups);
     }
+  }
+
+  private static String logOfOnlyLogPod(TestEnvironment env) {
+    var pods =
+        env.cluster()
+            .kubectlIn(NAMESPACE, "get", "pod", "-l", Labels.LOG_OF, "-o=name")
+            .lines()
+            .toList();
+    assertThat(pods).hasSize(1);
+    return env.cluster().kubectlIn(NAMESPACE, "logs", pods.getFirst());
   }
 
   /** In the release of commit a7a6ac8b, the StatefulSets own the PVCs. */
@@ -302,7 +342,7 @@ class UpgradeE2E {
                   assertThat(env.cluster().kubectlIn(NAMESPACE, "get", "pvc", owners).split("\\s+"))
                       .hasSize(pvcs.size())
                       .containsOnly("ZookeeperCluster"));
-      zk.patchSpec("{\"paused\":null}");
+      zk.patchSpec("{\"paused\":null,\"memberTls\":false}");
       zk.awaitReadyWithObservers(1);
       assertThat(zk.podFingerprints()).isEqualTo(pods);
 
@@ -323,7 +363,9 @@ class UpgradeE2E {
     var earlier = manifestOf("2f3ffc8a");
     try (var env = TestEnvironment.withOperatorFrom(CURRENT_MANIFEST, NAMESPACE)) {
       var zk = env.zk();
-      zk.apply(TestEnvironment.threeMemberManifest());
+      zk.apply(
+          TestEnvironment.threeMemberManifest()
+              .replace("\nspec:\n", "\nspec:\n  memberTls: false\n"));
       zk.awaitReady();
       try (var load = ClientLoad.start(zk::addresses)) {
         pauseScaleUpWithPods(env, 5);
@@ -337,6 +379,7 @@ class UpgradeE2E {
         zk.awaitReady();
         pauseScaleUpWithPods(env, 4);
         env.operator().upgrade(CURRENT_MANIFEST);
+        zk.patchSpec("{\"memberTls\":false}");
         assertResumesWithoutRestarts(zk);
         load.assertGuaranteesKept(reporter);
       }

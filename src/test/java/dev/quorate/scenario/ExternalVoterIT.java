@@ -38,7 +38,7 @@ class ExternalVoterIT extends EnsembleTestBase {
 
   @BeforeEach
   void startEnsembleWithExternalVoter() throws Exception {
-    startEnsemble("foreign", Manifests.ensemble(ZK, 3));
+    startEnsemble("foreign", Manifests.ensemble(ZK, 3, "memberTls: false"));
     manualReconfigClient = ManualReconfigClient.connect(cluster, ZK);
     var network = liveMembers.addresses().firstEntry().getValue().replaceFirst("[0-9]+$", "");
     externalServer =
@@ -76,7 +76,7 @@ class ExternalVoterIT extends EnsembleTestBase {
     externalServer.kill();
     externalServer.wipeData();
     cluster.await(() -> assertThat(quorumSummary()).isEqualTo("3/4, may lose 0"));
-    user.apply(Manifests.ensemble(ZK, 1));
+    user.apply(Manifests.ensemble(ZK, 1, "memberTls: false"));
 
     try (var _ = memberFaultInjector.slowLink(leader, MESSAGE_DELAY)) {
       startExternalServer();

@@ -74,7 +74,8 @@ class FirstClusterIT extends EnsembleTestBase {
                 "Paused=False AsExpected",
                 "Reconciling=False AsExpected",
                 "Stalled=False AsExpected",
-                "DiagnosisClear=True NoProblemFound"));
+                "DiagnosisClear=True NoProblemFound",
+                "Encrypted=True AsExpected"));
   }
 
   @Test

@@ -229,7 +229,8 @@ class MemberQueries {
 
   /** Whether there is a leader that counts every committed voter as synced. */
   boolean areAllVotersSynced() {
-    return leader().isPresent() && unsyncedVoters() == 0;
+    // The leader also counts a log pod as a follower.
+    return leader().isPresent() && unsyncedVoters() <= 0;
   }
 
   /**

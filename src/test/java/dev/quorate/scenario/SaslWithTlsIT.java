@@ -2,6 +2,7 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.SecretData;
 import dev.quorate.model.ServerLine;
 import dev.quorate.scenario.login.SaslScenario;
@@ -123,7 +124,8 @@ class SaslWithTlsIT {
         client.close();
       }
 
-      cluster.await(() -> assertThat(cluster.user().condition("zk", "Encrypted")).isEmpty());
+      cluster.await(() ->
+          assertThat(cluster.user().message("zk", "Encrypted")).endsWith("clients use plaintext"));
     }
   }
 
@@ -164,7 +166,8 @@ class SaslWithTlsIT {
       } finally {
         client.close();
       }
-      cluster.await(() -> assertThat(cluster.user().condition("zk", "Encrypted")).isEmpty());
+      cluster.await(() ->
+          assertThat(cluster.user().message("zk", "Encrypted")).endsWith("clients use plaintext"));
       cluster.await(() -> assertThat(secrets.withName("zk-member-auth").get().getData()).isEmpty());
     }
   }
@@ -173,7 +176,9 @@ class SaslWithTlsIT {
     cluster.user().apply(withSasl(""));
     // The only member is down during each restart, so a session might not last until this stage.
     cluster.await(() ->
-        assertThat(cluster.user().status("zk").orElseThrow().tls().stage()).isEqualTo("Accepting"));
+        assertThat(cluster.liveMembers("zk").listPods())
+            .anyMatch(
+                pod -> ClientTls.of(pod.getMetadata().getAnnotations()) == ClientTls.CLOSING));
     cluster.await(() -> assertThat(blockers(cluster)).contains("disabling TLS would disconnect"));
   }
 

@@ -3,7 +3,6 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.scenario.CrashTrigger.AfterWrite;
-import dev.quorate.testing.Manifests;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +27,7 @@ class TlsCrashIT extends EnsembleTestBase {
   void setUpEnsembleUnderLoad() throws Exception {
     useCluster(RunningCluster.withOperator("tls-crash"));
     operators = new OperatorCrashRunner(cluster, ZK);
-    operators.applyWithoutCrashes(Manifests.ensemble(ZK, 3));
+    operators.applyWithoutCrashes(threeVoters("memberTls: false"));
     startLoad();
   }
 

@@ -15,7 +15,7 @@ class TlsFaultsIT extends EnsembleTestBase {
   /** Both members find a majority that they can talk to, whichever TLS stage they start with. */
   @Test
   void crashedAndReplacedMembersRejoinDuringTlsSwitch() throws Exception {
-    startEnsembleUnderLoad("tls-faults", threeVoters(""));
+    startEnsembleUnderLoad("tls-faults", threeVoters("memberTls: false"));
     user.apply(threeVoters("tls: {clients: Accepted}"));
 
     awaitStage("Accepting");

@@ -20,26 +20,28 @@ import org.junit.jupiter.api.TestReporter;
 @Tag("roll")
 class TlsSwitchIT extends EnsembleTestBase {
   private static final String TLS = "tls: {clients: Accepted}";
-  private static final int STAGES = 3;
+  private static final String PLAINTEXT = "memberTls: false";
   private static final long SEED = Long.getLong("quorate.seed", 44);
 
   @BeforeAll
   void setUpEnsembleUnderLoad() throws Exception {
     var delays = PodDelays.upTo(Duration.ofSeconds(4), SEED);
     useCluster(RunningCluster.withSlowPods("tls-switch", delays));
-    applyAndAwaitReady(threeVoters("3.8.8", ""));
+    applyAndAwaitReady(threeVoters("3.8.8", PLAINTEXT));
     startLoad();
   }
 
-  /** A switch takes three rolling restarts with one election each. */
+  /** Each stage takes one rolling restart with one election. */
   private void assertTlsSwitch(
-      String description, String manifest, String expectedCondition, TestReporter reporter) {
+      String description,
+      String manifest,
+      int stages,
+      String expectedCondition,
+      TestReporter reporter) {
     long epoch = liveMembers.epoch();
     var start = Instant.now();
     user.apply(manifest);
-    cluster.await(
-        () -> assertThat(user.condition(ZK, "Encrypted")).startsWith("False SwitchingTls"));
-    for (int stage = 1; stage <= STAGES; stage++) {
+    for (int stage = 1; stage <= stages; stage++) {
       int restarts = stage * 3;
       cluster.await(() ->
           assertThat(cluster.operatorRequests().successfulEvictionsSince(start))
@@ -47,17 +49,18 @@ class TlsSwitchIT extends EnsembleTestBase {
     }
     cluster.await(() -> assertThat(user.condition(ZK, "Encrypted")).isEqualTo(expectedCondition));
     user.awaitReady(ZK);
-    assertThat(liveMembers.epoch() - epoch).as("elections").isEqualTo(STAGES);
+    assertThat(liveMembers.epoch() - epoch).as("elections").isEqualTo(stages);
     assertThat(cluster.operatorRequests().successfulEvictionsSince(start))
         .as("restarts")
-        .isEqualTo(STAGES * 3);
+        .isEqualTo(stages * 3L);
     reporter.publishEntry(description, load.formatTimings(start));
   }
 
   @Test
   @Order(1)
   void ensembleSwitchesToTls(TestReporter reporter) throws Exception {
-    assertTlsSwitch("to TLS", threeVoters("3.8.8", TLS), "True AsExpected", reporter);
+    assertTlsSwitch("members to TLS", threeVoters("3.8.8", ""), 3, "True AsExpected", reporter);
+    assertTlsSwitch("clients to TLS", threeVoters("3.8.8", TLS), 1, "True AsExpected", reporter);
     assertClientsOfBothMinorVersionsConnect("3.8.8");
   }
 
@@ -82,6 +85,8 @@ class TlsSwitchIT extends EnsembleTestBase {
   @Test
   @Order(3)
   void ensembleSwitchesBackToPlaintext(TestReporter reporter) {
-    assertTlsSwitch("to plaintext", threeVoters("3.9.7", ""), "", reporter);
+    assertTlsSwitch(
+        "clients to plaintext", threeVoters("3.9.7", ""), 2, "True AsExpected", reporter);
+    assertTlsSwitch("members to plaintext", threeVoters("3.9.7", PLAINTEXT), 3, "", reporter);
   }
 }

@@ -42,6 +42,7 @@ final class ReducedTemplates {
             .withNewMetadata()
             .addToAnnotations(Labels.REVISION, revision)
             .addToAnnotations(Labels.TLS, SimTemplate.tls(set.template()).text())
+            .addToAnnotations(Labels.CLIENT_TLS, SimTemplate.clientTls(set.template()).text())
             .addToAnnotations(SimTemplate.auth(set.template()).toAnnotations())
             .endMetadata()
             .withSpec(spec.build())

@@ -16,6 +16,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.model.MemberId;
@@ -141,7 +142,10 @@ final class SimOperator {
     if (settings > 0) {
       ensemble.config("tickTime", settings == SimTemplate.FOLLOWERS_ONLY ? "1800" : "1900");
     }
-    if (SimTemplate.tls(key.template()).servesTls()) {
+    if (SimTemplate.tls(key.template()).usesTls()) {
+      ensemble.memberTls();
+    }
+    if (SimTemplate.clientTls(key.template()) == ClientTls.OPEN) {
       ensemble.tls(false);
     }
     if (SimTemplate.auth(key.template()).servesSasl()) {
@@ -201,7 +205,11 @@ final class SimOperator {
         ANY_TOPOLOGY.formed(),
         ANY_TOPOLOGY.maxUnavailable(),
         ANY_TOPOLOGY.addresses(),
-        new Security(SimTemplate.tls(template), SimTemplate.auth(template), Set.of()),
+        new Security(
+            SimTemplate.tls(template),
+            SimTemplate.clientTls(template),
+            SimTemplate.auth(template),
+            Set.of()),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
   }

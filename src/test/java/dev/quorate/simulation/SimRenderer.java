@@ -43,6 +43,7 @@ final class SimRenderer {
                 ensemble.hasEphemeralStorage(),
                 hasObservers,
                 topology.tls(),
+                topology.clientTls(),
                 topology.auth(),
                 topology.formed(),
                 topology.data().restoring(),

@@ -173,7 +173,7 @@ record SimStateCollector(
   }
 
   private static boolean servesTls(int template) {
-    return SimTemplate.tls(template).servesTls();
+    return SimTemplate.tls(template).usesTls();
   }
 
   private ObservedMember observer(ResourceNames resourceNames, IntFunction<Revisions> revisions) {
@@ -302,7 +302,9 @@ record SimStateCollector(
             Optional.of(resourceNames.revisionConfigMap(revision)),
             Optional.empty(),
             SimTemplate.tls(pod.template()),
-            SimTemplate.auth(pod.template())),
+            SimTemplate.clientTls(pod.template()),
+            SimTemplate.auth(pod.template()),
+            Optional.empty()),
         Optional.of(address(id)),
         new Placement(Optional.of("node"), Optional.empty()),
         PodFacts.Limits.NONE,

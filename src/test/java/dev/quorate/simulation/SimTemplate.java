@@ -1,6 +1,7 @@
 package dev.quorate.simulation;
 
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.TlsStage;
 
 /**
@@ -13,7 +14,14 @@ final class SimTemplate {
   static final int FOLLOWERS_ONLY = 2;
 
   static final int ENCRYPTED = of(0, TlsStage.REQUIRED, AuthStage.Sasl.OFF);
-  static final int COUNT = 48;
+  static final int MEMBERS_ENCRYPTED = withClientTls(ENCRYPTED, ClientTls.NONE);
+  static final int COUNT = 3 * 48;
+
+  /** Adding this value marks a template with TLS as {@link ClientTls#CLOSING}. */
+  private static final int CLOSING = 48;
+
+  /** Adding this value marks a template with TLS as {@link ClientTls#NONE}. */
+  private static final int WITHOUT_CLIENTS = 2 * CLOSING;
 
   private SimTemplate() {}
 
@@ -30,7 +38,7 @@ final class SimTemplate {
   }
 
   static AuthStage.Sasl sasl(int template) {
-    return AuthStage.Sasl.values()[template / 16];
+    return AuthStage.Sasl.values()[template / 16 % 3];
   }
 
   static AuthStage auth(int template) {
@@ -41,6 +49,20 @@ final class SimTemplate {
             "DIGEST-MD5",
             AuthStage.PreviousCertificate.NONE,
             AuthStage.PreviousLogin.NONE);
+  }
+
+  static ClientTls clientTls(int template) {
+    if (template < CLOSING) {
+      return ClientTls.impliedBy(tls(template));
+    }
+    return template < WITHOUT_CLIENTS ? ClientTls.CLOSING : ClientTls.NONE;
+  }
+
+  static int withClientTls(int template, ClientTls clientTls) {
+    if (clientTls == clientTls(template)) {
+      return template;
+    }
+    return template + (clientTls == ClientTls.CLOSING ? CLOSING : WITHOUT_CLIENTS);
   }
 
   static int withSasl(int template, AuthStage.Sasl sasl) {

@@ -211,6 +211,7 @@ final class SimWriter implements UnmodelledWrites {
     var observed = new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of());
     return IntStream.rangeClosed(0, SimTemplate.FOLLOWERS_ONLY)
         .map(settings -> SimTemplate.of(settings, observed.tlsStage(), observed.authStage().sasl()))
+        .map(template -> SimTemplate.withClientTls(template, observed.clientTls()))
         .filter(i ->
             revisions
                 .apply(i)

@@ -9,13 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Enables and disables TLS while evicted pods are slow: they stay terminated, then absent, then
- * pending, each for a random number of reconciliations. Without an edit, no earlier template may
- * return and no member may restart twice for the same template (I13).
+ * Enables and disables TLS for members and for clients while evicted pods are slow: they stay
+ * terminated, then absent, then pending, each for a random number of reconciliations. Without an
+ * edit, no earlier template may return and no member may restart twice for the same template (I13).
  */
 @Tag("slow")
 class TlsSwitchTest {
@@ -53,8 +54,11 @@ class TlsSwitchTest {
     }
 
     void edit() {
-      int template =
-          simState.spec().template() == SimTemplate.ENCRYPTED ? 0 : SimTemplate.ENCRYPTED;
+      var others =
+          Stream.of(0, SimTemplate.MEMBERS_ENCRYPTED, SimTemplate.ENCRYPTED)
+              .filter(other -> other != simState.spec().template())
+              .toList();
+      int template = others.get(random.nextInt(others.size()));
       advance("TLS for " + template, simState.withTemplate(template));
       previousTemplates.clear();
     }

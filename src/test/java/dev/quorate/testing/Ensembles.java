@@ -28,6 +28,7 @@ import dev.quorate.model.TlsSettings;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +41,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Builds validated ensembles for tests. {@code Ensembles.of(3)} has all defaults, and further calls
- * override them, for example {@code Ensembles.of(5).version("3.8.6").build()}.
+ * Builds validated ensembles for tests. {@code Ensembles.of(3)} has all defaults except TLS between
+ * members, which would add certificates to every observed state. Further calls override them, for
+ * example {@code Ensembles.of(5).version("3.8.6").build()}.
  */
 public final class Ensembles {
   public static final String UID = "6f0c1d3e-0000-4000-8000-000000000001";
@@ -53,6 +55,8 @@ public final class Ensembles {
   private ZooKeeperVersion version = new ZooKeeperVersion(3, 9, 5);
   private Optional<String> image = Optional.empty();
   private final int voters;
+  private boolean memberTls;
+  private Optional<Instant> renewCasAt = Optional.empty();
   private final SortedMap<String, String> config = new TreeMap<>();
   private JvmSettings jvmSettings = new JvmSettings(512, List.of());
   private LoggingSettings loggingSettings =
@@ -185,17 +189,23 @@ public final class Ensembles {
     return this;
   }
 
+  /** Enables TLS between members, as in a spec that does not mention it. */
+  public Ensembles memberTls() {
+    memberTls = true;
+    return this;
+  }
+
+  public Ensembles renewCasAt(Optional<Instant> time) {
+    renewCasAt = time;
+    return this;
+  }
+
   /** Enables TLS, which is either required or optional for clients. */
   public Ensembles tls(boolean required) {
     tlsSettings =
         Optional.of(
             new TlsSettings(
-                required,
-                new TreeSet<>(),
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                TlsMetrics.PLAINTEXT));
+                required, new TreeSet<>(), Optional.empty(), false, TlsMetrics.PLAINTEXT));
     return this;
   }
 
@@ -306,9 +316,10 @@ public final class Ensembles {
         new Ensemble.Observers(observers, Optional.empty(), Optional.empty()),
         storageSettings,
         new Ensemble.Access(clientServiceSettings, access, allowedNamespaces),
+        memberTls || tlsSettings.isPresent(),
         tlsSettings,
         new Ensemble.Requests(
-            stopped, restartAt, restoreSource, newHistoryRequest, layoutConfirmed),
+            stopped, restartAt, restoreSource, newHistoryRequest, layoutConfirmed, renewCasAt),
         pod,
         new Ensemble.ChangeControl(rollout, paused, approvalSettings),
         new Ensemble.Diagnosis(thresholds, probeInterval),

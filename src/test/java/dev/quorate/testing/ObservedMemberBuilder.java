@@ -18,6 +18,7 @@ import dev.quorate.ensemble.state.ServerFacts.Sync;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.DataLayout;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -102,6 +103,10 @@ public final class ObservedMemberBuilder {
   public boolean hasStableAddresses = true;
   public TlsStage tls = TlsStage.PLAIN;
 
+  /** Empty for the value that the stage implies. */
+  public Optional<ClientTls> clientTls = Optional.empty();
+
+  public Optional<String> restartAt = Optional.empty();
   public boolean rejectsPlaintext;
   public AuthStage auth = AuthStage.NONE;
   public Optional<PodReadinessIssue> podReadinessIssue = Optional.empty();
@@ -279,7 +284,13 @@ public final class ObservedMemberBuilder {
                     readySince,
                     podReadinessIssue),
                 new PodFacts.Settings(
-                    revision.map(Revision::parse), configMap, podVersion, tls, auth),
+                    revision.map(Revision::parse),
+                    configMap,
+                    podVersion,
+                    tls,
+                    clientTls.orElse(ClientTls.impliedBy(tls)),
+                    auth,
+                    restartAt),
                 ip,
                 new Placement(Optional.ofNullable(node), zone),
                 new PodFacts.Limits(cpuLimit, memory, requestLimit),

@@ -15,6 +15,8 @@ import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.AccessRulesStage;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
@@ -211,6 +213,19 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   public ObservedStates tls(TlsStage stage) {
     forEachMember(m -> m.tls = stage);
     return this;
+  }
+
+  /** All pods and the pod template are at the given stages. */
+  public ObservedStates tls(TlsStage stage, ClientTls clientTls) {
+    forEachMember(m -> m.clientTls = Optional.of(clientTls));
+    return tls(stage).templateTls(stage, clientTls);
+  }
+
+  /** Sets the stages of the pod template, which apply to new pods. */
+  public ObservedStates templateTls(TlsStage stage, ClientTls clientTls) {
+    var template = StatefulSetsBuilder.templateWithTlsStage(stage);
+    template.pod().getMetadata().getAnnotations().put(Labels.CLIENT_TLS, clientTls.text());
+    return template(Role.VOTER, template);
   }
 
   /** Sets the TLS stage of the observers' pod template only. */
@@ -417,10 +432,19 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
 
   /** Sets the TLS stage and the authentication stage of all pods and of the pod template. */
   public ObservedStates stages(TlsStage tlsStage, AuthStage stage) {
+    return stages(tlsStage, ClientTls.impliedBy(tlsStage), stage);
+  }
+
+  public ObservedStates stages(TlsStage tlsStage, ClientTls clientTls, AuthStage stage) {
     forEachMember(m -> m.auth = stage);
-    var template = StatefulSetsBuilder.templateWithTlsStage(tlsStage);
-    template.pod().getMetadata().getAnnotations().putAll(stage.toAnnotations());
-    statefulSets.pods = Optional.of(template);
-    return tls(tlsStage);
+    tls(tlsStage, clientTls);
+    statefulSets
+        .pods
+        .orElseThrow()
+        .pod()
+        .getMetadata()
+        .getAnnotations()
+        .putAll(stage.toAnnotations());
+    return this;
   }
 }

@@ -24,6 +24,7 @@ import java.util.TreeSet;
  */
 public final class TlsFactsBuilder {
   public static final Instant ISSUED_AT = ObservedStates.NOW.minus(Duration.ofDays(30));
+  private static final Instant CA_EXPIRY = ISSUED_AT.plus(Duration.ofDays(3650));
   private static final String CURRENT_CA = "CN=present";
 
   private final SortedSet<String> trustedCas = new TreeSet<>();
@@ -42,7 +43,11 @@ public final class TlsFactsBuilder {
   }
 
   public static TlsFactsBuilder of(Ensemble ensemble) {
-    return new TlsFactsBuilder(CertificateHostNames.all(ensemble));
+    var hosts = CertificateHostNames.all(ensemble);
+    var builder = new TlsFactsBuilder(hosts);
+    return ensemble.tls().isPresent()
+        ? builder
+        : builder.member(hosts, CA_EXPIRY.minus(Duration.ofDays(122)));
   }
 
   /** Returns a certificate that has the given ID as its fingerprint. */
@@ -85,7 +90,9 @@ public final class TlsFactsBuilder {
                 rotationStep,
                 Optional.empty(),
                 ISSUED_AT,
-                ObservedStates.NOW.plus(Duration.ofDays(2400))));
+                false,
+                ObservedStates.NOW.plus(Duration.ofDays(2400)),
+                CA_EXPIRY));
     return this;
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.testing;
 
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Role;
@@ -21,18 +22,16 @@ public final class Topologies {
 
   /** Returns the topology before the first quorum. */
   public static Topology forming(Ensemble ensemble) {
-    return withTlsStage(
-        ensemble.tlsStage(),
-        new Topology(
-            ensemble.voters(),
-            0,
-            servers(ensemble),
-            false,
-            0,
-            Collections.emptySortedMap(),
-            Security.NONE,
-            Topology.StoredData.UNKNOWN,
-            PodDnsMode.POD_ADDRESS));
+    return new Topology(
+        ensemble.voters(),
+        0,
+        servers(ensemble),
+        false,
+        0,
+        Collections.emptySortedMap(),
+        new Security(ensemble.tlsStage(), clientTls(ensemble), AuthStage.NONE, Set.of()),
+        Topology.StoredData.UNKNOWN,
+        PodDnsMode.POD_ADDRESS);
   }
 
   /** Returns the topology after the ensemble has formed. One voter may be unavailable. */
@@ -44,12 +43,21 @@ public final class Topologies {
         true,
         1,
         Collections.emptySortedMap(),
-        new Security(ensemble.tlsStage(), saslStage(ensemble), Set.of())
+        new Security(ensemble.tlsStage(), clientTls(ensemble), saslStage(ensemble), Set.of())
             .with(
                 Security.Flag.SERVER_CERTIFICATE,
                 ensemble.tls().flatMap(TlsSettings::certificate).isPresent()),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
+  }
+
+  /** Returns the settings of pods that accept TLS from clients if their stage has TLS. */
+  public static Security security(TlsStage tls, AuthStage auth) {
+    return new Security(tls, ClientTls.impliedBy(tls), auth, Set.of());
+  }
+
+  private static ClientTls clientTls(Ensemble ensemble) {
+    return ensemble.tls().isPresent() ? ClientTls.OPEN : ClientTls.NONE;
   }
 
   private static AuthStage saslStage(Ensemble ensemble) {
@@ -74,7 +82,7 @@ public final class Topologies {
         topology.formed(),
         topology.maxUnavailable(),
         topology.addresses(),
-        new Security(tls, topology.auth(), topology.security().flags()),
+        new Security(tls, ClientTls.impliedBy(tls), topology.auth(), topology.security().flags()),
         topology.data(),
         PodDnsMode.POD_ADDRESS);
   }

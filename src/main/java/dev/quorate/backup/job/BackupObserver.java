@@ -49,13 +49,19 @@ final class BackupObserver implements AutoCloseable {
 
   /** Runs the server and exposes its quorum peer. */
   private static final class ObserverMain extends QuorumPeerMain {
+    private final BackupTask task;
     private final InstantSource clock;
     private final Optional<Instant> lastContact;
     private final boolean savesSnapshots;
     private volatile Exception failure;
     private volatile GapDetectingPeer peer;
 
-    ObserverMain(InstantSource clock, Optional<Instant> lastContact, boolean savesSnapshots) {
+    ObserverMain(
+        BackupTask task,
+        InstantSource clock,
+        Optional<Instant> lastContact,
+        boolean savesSnapshots) {
+      this.task = task;
       this.clock = clock;
       this.lastContact = lastContact;
       this.savesSnapshots = savesSnapshots;
@@ -72,6 +78,9 @@ final class BackupObserver implements AutoCloseable {
     @Override
     protected QuorumPeer getQuorumPeer() throws SaslException {
       peer = new GapDetectingPeer(lastContact, clock, savesSnapshots);
+      if (task.settings().containsKey(BackupTask.FOLLOWS_TO_TLS_SETTING)) {
+        peer.followSwitchToTls();
+      }
       return peer;
     }
 
@@ -110,7 +119,8 @@ final class BackupObserver implements AutoCloseable {
     Optional.ofNullable(task.settings().get(BackupTask.JAAS_FILE_SETTING))
         .ifPresent(file -> System.setProperty("java.security.auth.login.config", file));
     return new BackupObserver(
-        buildConfig(task, address, dataDir), new ObserverMain(clock, lastContact, savesSnapshots));
+        buildConfig(task, address, dataDir),
+        new ObserverMain(task, clock, lastContact, savesSnapshots));
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.LogUploadRequest;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.sasl.SaslException;
 import org.apache.jute.Record;
+import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
@@ -42,6 +44,8 @@ final class GapDetectingPeer extends QuorumPeer {
    */
   private static final int MAX_FAILED_SYNCS = 3;
 
+  private static final int TLS_PROBE_TIMEOUT_MILLIS = 2000;
+
   private final EpochChangeCheck epochChanges;
   private final AtomicInteger unfinishedSyncs = new AtomicInteger();
   private final InstantSource clock;
@@ -58,6 +62,7 @@ final class GapDetectingPeer extends QuorumPeer {
   /** Why the sync with a leader has left a gap; null if it has not. */
   private volatile String syncGap;
 
+  private volatile boolean followsSwitchToTls;
   private volatile long requestedZxid;
   private volatile OptionalLong zxidAtDisconnect = OptionalLong.empty();
 
@@ -170,12 +175,45 @@ final class GapDetectingPeer extends QuorumPeer {
    * not notice when the kubelet updates a mounted Secret.
    */
   void reloadCertificates() {
+    tlsContext().close();
+  }
+
+  private X509Util tlsContext() {
     try {
       var getter = QuorumPeer.class.getDeclaredMethod("getX509Util");
       getter.setAccessible(true);
-      ((X509Util) getter.invoke(this)).close();
+      return (X509Util) getter.invoke(this);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot reset ZooKeeper's TLS context", e);
+      throw new IllegalStateException("cannot access ZooKeeper's TLS context", e);
+    }
+  }
+
+  /** Makes the peer change to TLS if the only voter returns from a restart with TLS. */
+  void followSwitchToTls() {
+    followsSwitchToTls = true;
+  }
+
+  /** ZooKeeper calls this before each connection. */
+  @Override
+  public boolean isSslQuorum() {
+    boolean hasLostLeader = !isConnected && zxidAtDisconnect.isPresent();
+    if (followsSwitchToTls && hasLostLeader && !super.isSslQuorum()) {
+      setSslQuorum(getVotingView().values().stream().anyMatch(this::acceptsTls));
+    }
+    return super.isSslQuorum();
+  }
+
+  private boolean acceptsTls(QuorumServer voter) {
+    var address = voter.electionAddr.getOne();
+    try (var socket = tlsContext().createSSLSocket()) {
+      socket.setSoTimeout(TLS_PROBE_TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(address.getHostString(), address.getPort()),
+          TLS_PROBE_TIMEOUT_MILLIS);
+      socket.startHandshake();
+      return true;
+    } catch (IOException | X509Exception _) {
+      return false;
     }
   }
 

@@ -105,8 +105,10 @@ public final class ClusterStatusGate {
   }
 
   private void checkCondition(ConditionType type) {
-    boolean isOptional = type == ConditionType.ENCRYPTED && facts.condition(type).isEmpty();
-    if (type == ConditionType.SPEC_WARNINGS || type == ConditionType.RESTORED || isOptional) {
+    // A switch to TLS that is in progress shows in UpToDate.
+    if (type == ConditionType.SPEC_WARNINGS
+        || type == ConditionType.RESTORED
+        || type == ConditionType.ENCRYPTED) {
       return;
     }
     facts

@@ -67,6 +67,16 @@ public record CertificateReloadProbe(Duration timeout) {
     }
   }
 
+  /** Like {@link #hasReloaded}, for a member that accepts TLS only from other members. */
+  public boolean hasReloadedForMembers(String host, Map<String, String> secretData) {
+    try {
+      var member = Pem.parseCertificate(secretData.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+      return fetchCertificate(host, ServerLine.ELECTION_PORT).equals(member);
+    } catch (IOException | GeneralSecurityException _) {
+      return false;
+    }
+  }
+
   /** The server sends its certificate before it rejects a client without one. */
   private X509Certificate fetchCertificate(String host, int port)
       throws IOException, GeneralSecurityException {

@@ -42,7 +42,7 @@ public record ClientFacingCertificate(
     var trust = certificate.assessClientTrust(memberSecret, now);
     var switchTime =
         new CertificateSwitchSchedule(presented, certificate.facts(), service, tlsEnabledAt)
-            .switchTime(trust, ensemble.tls().orElseThrow(), now);
+            .switchTime(trust, ensemble.requests(), now);
     boolean isDue = !memberSecret.containsKey(ResourceKeys.MEMBER_PEM) || !switchTime.isAfter(now);
     var pem = isDue ? Optional.of(certificate.pem()) : currentExternalPem(memberSecret, now);
     var path = CertificateChain.read(pem.orElse(""));

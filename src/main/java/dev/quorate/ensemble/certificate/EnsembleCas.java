@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param current the CAs that sign new certificates
  * @param next the CAs that will sign next and are already trusted
  * @param previous the CAs that signed before and are still trusted
- * @param firstCreatedAt when the ensemble got its first CAs; a rotation keeps this time
+ * @param origin how the first CAs came about; a rotation keeps this
  * @param stepPublishedAt when applications got the current step, from which its grace period counts
  * @param removedClientCa the name of the dropped client CA, while members may still trust it
  */
@@ -35,7 +35,7 @@ public record EnsembleCas(
     CaPair current,
     Optional<CaPair> next,
     Optional<CaPair> previous,
-    Instant firstCreatedAt,
+    Origin origin,
     Optional<Instant> stepPublishedAt,
     Optional<String> removedClientCa) {
   private static final String NEXT_PREFIX = "next-";
@@ -50,13 +50,34 @@ public record EnsembleCas(
 
   private static final SortedSet<String> NO_HOSTS = Collections.emptySortedSet();
 
+  /**
+   * The beginning of a series of CAs.
+   *
+   * @param since when clients first got a CA or, while they have none, when the first was created
+   * @param isForMembersOnly whether no client has got a CA yet
+   */
+  public record Origin(Instant since, boolean isForMembersOnly) {}
+
   private EnsembleCas(
-      CaPair current, Optional<CaPair> next, Optional<CaPair> previous, Instant firstCreatedAt) {
-    this(current, next, previous, firstCreatedAt, Optional.empty(), Optional.empty());
+      CaPair current, Optional<CaPair> next, Optional<CaPair> previous, Origin origin) {
+    this(current, next, previous, origin, Optional.empty(), Optional.empty());
   }
 
   public static EnsembleCas create(Instant now) {
-    return new EnsembleCas(CaPair.create(now), Optional.empty(), Optional.empty(), now);
+    return new EnsembleCas(
+        CaPair.create(now), Optional.empty(), Optional.empty(), new Origin(now, false));
+  }
+
+  /** Creates CAs for an ensemble without {@code spec.tls}. */
+  public static EnsembleCas createForMembers(Instant now) {
+    return new EnsembleCas(
+        CaPair.create(now), Optional.empty(), Optional.empty(), new Origin(now, true));
+  }
+
+  /** Returns a copy which records when clients first got a CA. */
+  public EnsembleCas publishToClients(Instant now) {
+    var published = origin.isForMembersOnly() ? new Origin(now, false) : origin;
+    return new EnsembleCas(current, next, previous, published, stepPublishedAt, removedClientCa);
   }
 
   /**
@@ -74,7 +95,7 @@ public record EnsembleCas(
           current,
           readOptional(secretData, NEXT_PREFIX),
           previous,
-          first,
+          new Origin(first, Boolean.parseBoolean(secretData.get(RecordKeys.MEMBERS_ONLY))),
           Timestamps.parse(secretData.get(RecordKeys.STEP_PUBLISHED_AT)),
           Optional.ofNullable(secretData.get(RecordKeys.REMOVED_CLIENT_CA))
               .filter(name -> !name.isEmpty()));
@@ -93,10 +114,11 @@ public record EnsembleCas(
   /** Returns the data of the CA Secret. */
   public Map<String, String> toSecretData() {
     var secretData = new TreeMap<>(current.toSecretData(""));
-    secretData.put(FIRST_CREATED_AT, firstCreatedAt.toString());
+    secretData.put(FIRST_CREATED_AT, origin.since().toString());
     // An apply can empty an entry that a restore tool owns, but cannot remove it.
     secretData.put(RecordKeys.STEP_PUBLISHED_AT, stepPublishedAt.map(Instant::toString).orElse(""));
     secretData.put(RecordKeys.REMOVED_CLIENT_CA, removedClientCa.orElse(""));
+    secretData.put(RecordKeys.MEMBERS_ONLY, origin.isForMembersOnly() ? "true" : "");
     next.ifPresent(cas -> secretData.putAll(cas.toSecretData(NEXT_PREFIX)));
     previous.ifPresent(cas -> secretData.putAll(cas.toSecretData(FORMER_PREFIX)));
     return secretData;
@@ -106,19 +128,17 @@ public record EnsembleCas(
   public EnsembleCas advanceRotation(Instant now) {
     Optional<CaPair> none = Optional.empty();
     return switch (step()) {
-      case SETTLED ->
-          new EnsembleCas(current, Optional.of(CaPair.create(now)), none, firstCreatedAt);
-      case INTRODUCED ->
-          new EnsembleCas(next.orElseThrow(), none, Optional.of(current), firstCreatedAt);
+      case SETTLED -> new EnsembleCas(current, Optional.of(CaPair.create(now)), none, origin);
+      case INTRODUCED -> new EnsembleCas(next.orElseThrow(), none, Optional.of(current), origin);
       case REPLACED ->
           new EnsembleCas(
               current,
               none,
               none,
-              firstCreatedAt,
+              origin,
               Optional.empty(),
               previous.map(cas -> CertificateReader.subject(cas.clients().certificate())));
-      case REMOVED -> new EnsembleCas(current, none, none, firstCreatedAt);
+      case REMOVED -> new EnsembleCas(current, none, none, origin);
     };
   }
 
@@ -128,8 +148,7 @@ public record EnsembleCas(
   }
 
   public EnsembleCas withStepPublishedAt(Instant time) {
-    return new EnsembleCas(
-        current, next, previous, firstCreatedAt, Optional.of(time), removedClientCa);
+    return new EnsembleCas(current, next, previous, origin, Optional.of(time), removedClientCa);
   }
 
   private RotationStep step() {
@@ -149,8 +168,14 @@ public record EnsembleCas(
             trustedCas().map(a -> CertificateReader.subject(a.members().certificate())).toList()),
         step(),
         stepPublishedAt,
-        firstCreatedAt,
-        ValidityPeriod.of(current.members().certificate()).renewalTime());
+        origin.since(),
+        origin.isForMembersOnly(),
+        validity().renewalTime(),
+        validity().notAfter());
+  }
+
+  private ValidityPeriod validity() {
+    return ValidityPeriod.of(current.members().certificate());
   }
 
   /**
@@ -160,10 +185,22 @@ public record EnsembleCas(
    * @param hosts the DNS names and IP addresses of the members
    */
   public Map<String, String> issueForMembers(SortedSet<String> hosts, Instant now) {
+    return issueForMembers(hosts, MANAGED_CERTIFICATE_VALIDITY, now);
+  }
+
+  /**
+   * Like {@link #issueForMembers(SortedSet, Instant)}, but the members' certificate lasts as long
+   * as its CA, and so needs no operator.
+   */
+  public Map<String, String> issueUntilCaExpires(SortedSet<String> hosts, Instant now) {
+    return issueForMembers(hosts, Duration.between(now, validity().notAfter()), now);
+  }
+
+  private Map<String, String> issueForMembers(
+      SortedSet<String> hosts, Duration lifetime, Instant now) {
     var secretData = new TreeMap<String, String>();
     secretData.put(
-        ResourceKeys.MEMBER_PEM,
-        current.members().issue("member", hosts, MANAGED_CERTIFICATE_VALIDITY, now));
+        ResourceKeys.MEMBER_PEM, current.members().issue("member", hosts, lifetime, now));
     secretData.put(ResourceKeys.OPERATOR_PEM, issueOperatorCertificate(current, now));
     next.ifPresent(
         cas -> secretData.put(ResourceKeys.NEXT_OPERATOR_PEM, issueOperatorCertificate(cas, now)));

@@ -30,8 +30,8 @@ public final class CertificateHostNames {
   }
 
   /**
-   * Returns the names for the member certificate. While TLS is being disabled, it keeps its current
-   * names, because clients may still use them.
+   * Returns the names for the member certificate. Without {@code spec.tls}, it keeps its current
+   * names, because only clients verify them, and may still be switching to plaintext.
    */
   public static SortedSet<String> forMembers(Ensemble ensemble, SortedSet<String> current) {
     return ensemble.tls().isEmpty() && !current.isEmpty() ? current : all(ensemble);

@@ -35,13 +35,14 @@ public final class CertificateSecrets {
   }
 
   /**
-   * Returns all three Secrets without data, to check whether unmanaged Secrets already have these
-   * names.
+   * Returns the Secrets that the ensemble needs without data, to check whether unmanaged Secrets
+   * already have these names.
    */
   public static List<HasMetadata> emptySecrets(Ensemble ensemble) {
-    return List.of(
-        caSecret(ensemble, Map.of()),
-        membersSecret(ensemble, Map.of()),
-        clientSecret(ensemble, Map.of()));
+    var cas = caSecret(ensemble, Map.of());
+    var members = membersSecret(ensemble, Map.of());
+    return ensemble.tls().isPresent()
+        ? List.of(cas, members, clientSecret(ensemble, Map.of()))
+        : List.of(cas, members);
   }
 }

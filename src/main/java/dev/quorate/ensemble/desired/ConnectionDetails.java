@@ -8,7 +8,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -81,12 +80,11 @@ public final class ConnectionDetails {
   private static SortedMap<String, String> withTlsEntries(
       Ensemble ensemble, Topology topology, String chroot, boolean tlsByDefault) {
     var entries = entries(ensemble, topology, chroot, tlsByDefault);
-    // The stage advances beyond ACCEPTING only after every member accepts TLS from clients.
-    if (topology.tls().compareTo(TlsStage.DIALLING) < 0) {
+    if (!topology.security().acceptsTlsClients()) {
       return entries;
     }
     var encrypted = tlsEntries(ensemble, topology, chroot);
-    if (TlsConfig.rejectsPlaintext(ensemble, topology.tls())) {
+    if (TlsConfig.rejectsPlaintext(ensemble, topology.security())) {
       return encrypted;
     }
     Stream.of(CLIENT_PROPERTIES, CONNECT_STRING, ENDPOINT, EXTERNAL_HOSTS)

@@ -11,7 +11,9 @@ import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerPort;
+import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -72,7 +74,26 @@ public record DesiredResources(
    */
   public static DesiredResources of(
       Ensemble ensemble, Topology topology, Topology podTopology, MemberScripts memberScripts) {
-    var files = ConfigFiles.of(ensemble, topology.tls(), topology.auth(), memberScripts);
+    if (!podTopology.security().has(Security.Flag.SKIPS_TLS_STAGES)) {
+      return render(ensemble, topology, podTopology, memberScripts, Optional.empty());
+    }
+    var files = ConfigFiles.of(ensemble, podTopology.security(), memberScripts);
+    var current = RevisionedPodTemplate.of(ensemble, Role.VOTER, files, podTopology);
+    return render(
+        ensemble,
+        topology,
+        podTopology.withTls(TlsStage.REQUIRED),
+        memberScripts,
+        Optional.of(current.revision()));
+  }
+
+  private static DesiredResources render(
+      Ensemble ensemble,
+      Topology topology,
+      Topology podTopology,
+      MemberScripts memberScripts,
+      Optional<String> revisionAtCurrentTlsStage) {
+    var files = ConfigFiles.of(ensemble, podTopology.security(), memberScripts);
     var pods = RevisionedPodTemplate.of(ensemble, Role.VOTER, files, podTopology);
     var observers = ObserverResources.of(ensemble, podTopology, files);
     var inputs = new TreeMap<String, RevisionInputs>();
@@ -101,6 +122,7 @@ public record DesiredResources(
             observers.map(ObserverResources::revision),
             SyncGuardRequirement.applies(ensemble, topology),
             AccessRulesRequirement.roles(ensemble, topology),
+            revisionAtCurrentTlsStage,
             inputs));
   }
 

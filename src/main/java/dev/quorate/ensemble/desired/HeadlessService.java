@@ -43,9 +43,9 @@ final class HeadlessService {
         : resourceNames.memberSelector();
   }
 
-  /** Includes the TLS port as soon as the spec or the current TLS stage enables TLS. */
+  /** Includes the TLS port as soon as the spec has TLS for clients, and until members close it. */
   static List<ServicePort> ports(List<ServerPort> ports, Ensemble ensemble, Topology topology) {
-    boolean tls = ensemble.tls().isPresent() || topology.tls().servesTls();
+    boolean tls = ensemble.tls().isPresent() || topology.clientTls().hasPort();
     boolean adminOnLoopback = AdminServerAddress.isLoopback(ensemble, topology);
     return Stream.concat(ports.stream(), tls ? Stream.of(ServerPort.TLS_CLIENT) : Stream.empty())
         .filter(port -> !adminOnLoopback || port.number() != ServerPort.ADMIN)

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.model.AccessRulesStage;
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.QuorumConfig;
@@ -54,7 +55,7 @@ final class MembershipConfigMap {
     if (ensemble
         .tls()
         .map(tlsSettings -> tlsSettings.required() && !tlsSettings.forceRejectPlaintext())
-        .orElse(topology.tls().servesTls())) {
+        .orElse(topology.clientTls() == ClientTls.CLOSING)) {
       data.put(RecordKeys.COUNT_PLAINTEXT, "true");
     }
     if (ensemble.pod().securityContext().filter(PodSecurityDefaults::isUserAssigned).isPresent()) {

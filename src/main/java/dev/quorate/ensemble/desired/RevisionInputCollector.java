@@ -6,6 +6,7 @@ import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.desired.object.CanonicalJson;
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.DataLayout;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.RecordLimit;
@@ -79,11 +80,14 @@ final class RevisionInputCollector {
 
   private void addTls() {
     add("spec.tls.trustedCAs", ensemble.auth().clientCaSecrets());
-    if (!topology.tls().servesTls()) {
+    if (!topology.tls().usesTls()) {
       return;
     }
     add(RevisionInputs.TLS_STAGE, topology.tls().text());
-    addIf("spec.tls.clients", TlsConfig.rejectsPlaintext(ensemble, topology.tls()));
+    if (topology.clientTls() != ClientTls.OPEN) {
+      add(RevisionInputs.CLIENT_TLS, topology.clientTls().text());
+    }
+    addIf("spec.tls.clients", TlsConfig.rejectsPlaintext(ensemble, topology.security()));
     addIf(
         RevisionInputs.SERVER_CERTIFICATE,
         topology.security().has(Security.Flag.SERVER_CERTIFICATE));

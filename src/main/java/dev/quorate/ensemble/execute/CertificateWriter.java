@@ -27,13 +27,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
  * Issues certificates and writes the TLS Secrets in an order that is safe against crashes. The CA
  * Secret is first, so that the next attempt signs with the same keys. The members' Secret is last
- * and always rewritten, so an interrupted attempt is repeated.
+ * and always rewritten, so an interrupted attempt is repeated. Only {@code spec.tls} needs the
+ * client Secret.
  *
  * @param cachedSecret looks up a Secret by name, as this reconciliation observed it
  */
@@ -59,8 +61,13 @@ record CertificateWriter(
     } catch (GeneralSecurityException e) {
       return new WriteResult.Failed(
           Reason.CERTIFICATES_LOST,
-          "cannot use the CA Secret %s (%s); restore it from a backup that is newer than the last CA rotation"
-              .formatted(ensemble.names().caSecret(), e.getMessage()));
+          "cannot use the CA Secret %s (%s); %s"
+              .formatted(
+                  ensemble.names().caSecret(),
+                  e.getMessage(),
+                  ensemble.tls().isPresent()
+                      ? "restore it from a backup that is newer than the last CA rotation"
+                      : "delete it, and the operator creates new CAs"));
     }
   }
 
@@ -68,39 +75,91 @@ record CertificateWriter(
     var caSecret =
         Optional.<HasMetadata>ofNullable(
             client.resource(CertificateSecrets.caSecret(ensemble, Map.of())).get());
-    var signing = loadOrCreateSigningKeys(caSecret, now);
+    if (caSecret.isEmpty() && cachedSecret.apply(ensemble.names().caSecret()).isPresent()) {
+      throw new GeneralSecurityException("the Secret was just deleted");
+    }
     var previous = cachedData(ensemble.names().tlsSecret());
+    if (caSecret.isEmpty() && !previous.isEmpty()) {
+      replaceLostCas(now);
+    } else {
+      issueCertificates(caSecret, previous, now);
+    }
+  }
+
+  private void issueCertificates(
+      Optional<HasMetadata> caSecret, Map<String, String> previous, Instant now)
+      throws GeneralSecurityException {
+    var stored = loadOrCreateSigningKeys(caSecret, now);
+    var signing = ensemble.tls().isPresent() ? stored.publishToClients(now) : stored;
     if (!previous.isEmpty() && lacksTrustStore()) {
       // A new member certificate would cancel a request for the next step of a CA rotation.
       writeClientSecret(signing, previous.getOrDefault(ResourceKeys.SERVER_CA, ""), now);
       return;
     }
-    var serverKeys = serverKeys(previous, signing.firstCreatedAt(), now);
-    var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+    var serverKeys = serverKeys(previous, signing.origin().since(), now);
+    var memberEntries = memberEntries(signing, serverKeys, previous, now);
+    var serverCas = serverKeys.map(ClientFacingCertificate::additionalCaPem).orElse("");
+    writeClientSecret(signing, serverCas, now);
+    if (signing.lacksPublicationTime()) {
+      var since =
+          haveSameCas(memberEntries, previous)
+              ? earlierPublicationTime(memberCertificate(previous), now)
+              : now;
+      signing = signing.withStepPublishedAt(since.truncatedTo(ChronoUnit.SECONDS));
+    }
+    if (!signing.equals(stored)) {
+      replaceCas(caSecret.orElseThrow(), signing);
+    }
+    new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
+  }
+
+  private Map<String, String> memberEntries(
+      EnsembleCas signing,
+      Optional<ClientFacingCertificate> serverKeys,
+      Map<String, String> previous,
+      Instant now)
+      throws GeneralSecurityException {
+    var member = memberCertificate(previous);
     var hosts = CertificateHostNames.forMembers(ensemble, member.dnsNames());
-    var memberEntries = new TreeMap<>(signing.issueForMembers(hosts, now));
-    boolean hasSameCas =
-        memberEntries.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
+    var entries = new TreeMap<>(issueForMembers(signing, hosts, now));
     if (serverKeys.isPresent()) {
       // A request for a CA rotation must be newer than the member certificate, so a renewal keeps
       // it.
       if (serverKeys.get().isRenewalOf(previous)
           && now.isBefore(member.renewalTime())
           && member.dnsNames().equals(hosts)
-          && hasSameCas) {
-        memberEntries.replaceAll(previous::getOrDefault);
+          && signing.toFacts().hasIntendedLifetime(member, ensemble)
+          && haveSameCas(entries, previous)) {
+        entries.replaceAll(previous::getOrDefault);
       }
-      memberEntries.putAll(serverKeys.get().toSecretData(memberEntries));
+      entries.putAll(serverKeys.get().toSecretData(entries));
     }
-    var serverCas = serverKeys.map(ClientFacingCertificate::additionalCaPem).orElse("");
-    writeClientSecret(signing, serverCas, now);
-    if (signing.lacksPublicationTime()) {
-      var since = hasSameCas ? earlierPublicationTime(member, now) : now;
-      replaceCas(
-          caSecret.orElseThrow(),
-          signing.withStepPublishedAt(since.truncatedTo(ChronoUnit.SECONDS)));
-    }
-    new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
+    return entries;
+  }
+
+  private static boolean haveSameCas(Map<String, String> entries, Map<String, String> previous) {
+    return entries.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
+  }
+
+  private static CertificateFacts memberCertificate(Map<String, String> entries) {
+    return CertificateReader.read(entries.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+  }
+
+  /**
+   * The CA Secret comes last, so that an interrupted attempt leaves it missing, and is repeated.
+   */
+  private void replaceLostCas(Instant now) {
+    var cas = EnsembleCas.createForMembers(now);
+    var entries = issueForMembers(cas, CertificateHostNames.all(ensemble), now);
+    new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, entries));
+    client.resource(CertificateSecrets.caSecret(ensemble, cas.toSecretData())).create();
+  }
+
+  private Map<String, String> issueForMembers(
+      EnsembleCas cas, SortedSet<String> hosts, Instant now) {
+    return ensemble.tls().isPresent()
+        ? cas.issueForMembers(hosts, now)
+        : cas.issueUntilCaExpires(hosts, now);
   }
 
   /** Earlier releases recorded no time for a rotation step, and counted from this certificate. */
@@ -110,13 +169,16 @@ record CertificateWriter(
 
   /** Earlier releases wrote the trust store only if two CAs had the same name. */
   private boolean lacksTrustStore() {
-    var current = data(cachedSecret.apply(ensemble.names().clientTlsSecret()));
+    var current = data(clientSecret());
     return !current.isEmpty() && !current.containsKey(ResourceKeys.TRUST_STORE);
   }
 
   private void writeClientSecret(EnsembleCas signing, String serverCas, Instant now)
       throws GeneralSecurityException {
-    var current = data(cachedSecret.apply(ensemble.names().clientTlsSecret()));
+    if (ensemble.tls().isEmpty()) {
+      return;
+    }
+    var current = data(clientSecret());
     var texts = signing.issueForClient("client", SecretData.decodeAll(current), serverCas, now);
     var clientSecret = CertificateSecrets.clientSecret(ensemble, texts);
     var store = Pkcs12Stores.createPasswordlessTrustStore(texts.get(ResourceKeys.MEMBERS_CA));
@@ -140,12 +202,10 @@ record CertificateWriter(
       return LockoutCheck.readCas(
           decodedData(found),
           cachedData(ensemble.names().tlsSecret()),
-          cachedData(ensemble.names().clientTlsSecret()));
+          decodedData(clientSecret()));
     }
-    if (cachedSecret.apply(ensemble.names().caSecret()).isPresent()) {
-      throw new GeneralSecurityException("the Secret was just deleted");
-    }
-    var created = EnsembleCas.create(now);
+    var created =
+        ensemble.tls().isPresent() ? EnsembleCas.create(now) : EnsembleCas.createForMembers(now);
     client.resource(CertificateSecrets.caSecret(ensemble, created.toSecretData())).create();
     return created;
   }
@@ -193,7 +253,7 @@ record CertificateWriter(
   /** An invalid certificate is ignored here; the planner has already reported the problem. */
   private Optional<ExternalServerCertificate> readExternalCertificate(
       Map<String, String> texts, Map<String, String> previous, Instant now) {
-    var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+    var member = memberCertificate(previous);
     var check =
         new ExternalCertificateCheck(
             ensemble, member, CertificateReader.readPresented(previous), now);
@@ -206,6 +266,10 @@ record CertificateWriter(
     } catch (GeneralSecurityException _) {
       return Optional.empty();
     }
+  }
+
+  private Optional<HasMetadata> clientSecret() {
+    return ensemble.tls().flatMap(_ -> cachedSecret.apply(ensemble.names().clientTlsSecret()));
   }
 
   private Map<String, String> cachedData(String secret) {

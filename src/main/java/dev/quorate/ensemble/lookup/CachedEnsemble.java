@@ -8,7 +8,6 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.TlsSettings;
-import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
@@ -105,7 +104,7 @@ public record CachedEnsemble(
 
   /** Returns whether every member accepts TLS connections from clients. */
   public boolean acceptsTlsClients() {
-    return topology.tls().compareTo(TlsStage.DIALLING) >= 0;
+    return topology.security().acceptsTlsClients();
   }
 
   /** Returns whether clients need a certificate, or will as soon as they all use TLS. */

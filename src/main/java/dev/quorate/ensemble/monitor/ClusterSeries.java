@@ -101,7 +101,7 @@ final class ClusterSeries {
    * due. A certificate that no member uses, for example after TLS was turned off, may expire.
    */
   private static Optional<SeriesValue> certificateAlertTime(ObservedState state) {
-    if (state.pods().noneMatch(pod -> pod.tls().servesTls())) {
+    if (state.pods().noneMatch(pod -> pod.tls().usesTls())) {
       return Optional.empty();
     }
     return certificates(state)

@@ -85,7 +85,7 @@ public final class AuthReader {
             settings,
             secrets,
             new MemberCredentials.InUse(
-                state.authStages(), request.tlsSettings().isEmpty() && state.servesTls()),
+                state.authStages(), request.tlsSettings().isEmpty() && state.servesTlsClients()),
             revokeAt,
             version.orElse(Probed.unknown("no member has run yet")),
             state.now()),

@@ -8,6 +8,7 @@ import dev.quorate.model.MemberMount;
 import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -63,23 +64,36 @@ public record ClusterObjectReader(ExecutorService executor) {
     var required =
         withMissingObjects(
             readCached(resourceNames, context), resourceNames, request, context.getClient());
-    var all = withRollbackSecret(required, resourceNames, context.getClient());
+    var all =
+        withRollbackSecret(required, resourceNames, request.hasMemberTls(), context.getClient());
     return all.get(StatefulSet.class, resourceNames.votersStatefulSet()).isEmpty()
         ? all.withObjects(listLogPods(resourceNames, context))
             .withAliasUsers(otherPodsByHostAlias(resourceNames, context))
         : withUncachedPods(all, resourceNames, context.getClient());
   }
 
-  /** No informer has this Secret, so it is read only while the access rules wait for its end. */
+  /**
+   * No informer has this Secret, so it is read only while the access rules or TLS wait for its end.
+   */
   LiveObjects withRollbackSecret(
-      LiveObjects known, ResourceNames resourceNames, KubernetesClient client) {
-    boolean isWanted =
+      LiveObjects known,
+      ResourceNames resourceNames,
+      boolean hasMemberTls,
+      KubernetesClient client) {
+    boolean usesTls =
+        known
+            .get(StatefulSet.class, resourceNames.votersStatefulSet())
+            .map(set -> NullSafe.annotations(set.getSpec().getTemplate().getMetadata()))
+            .filter(annotations -> TlsStage.of(annotations).usesTls())
+            .isPresent();
+    boolean awaitsAccessRules =
         known
             .get(ConfigMap.class, resourceNames.membershipConfigMap())
             .map(ConfigMap::getData)
             .map(data -> AccessRulesStage.parse(data.get(RecordKeys.ACCESS_RULES)))
             .equals(Optional.of(AccessRulesStage.WANTED));
-    if (!isWanted || !resourceNames.isAdopted()) {
+    boolean isAwaited = awaitsAccessRules || (hasMemberTls && !usesTls);
+    if (!isAwaited || !resourceNames.isAdopted()) {
       return known;
     }
     var secret = new RequiredObject(Secret.class, resourceNames.rollbackSecret());
@@ -219,10 +233,12 @@ public record ClusterObjectReader(ExecutorService executor) {
     if (request.hasNetworkPolicy()) {
       required.add(new RequiredObject(NetworkPolicy.class, resourceNames.networkPolicy()));
     }
+    if (request.hasMemberTls()) {
+      required.add(new RequiredObject(Secret.class, resourceNames.caSecret()));
+      required.add(new RequiredObject(Secret.class, resourceNames.tlsSecret()));
+    }
     if (request.tlsSettings().isPresent()) {
-      Stream.of(
-              resourceNames.caSecret(), resourceNames.tlsSecret(), resourceNames.clientTlsSecret())
-          .forEach(name -> required.add(new RequiredObject(Secret.class, name)));
+      required.add(new RequiredObject(Secret.class, resourceNames.clientTlsSecret()));
     }
     if (request.auth().sasl().isPresent()) {
       required.add(new RequiredObject(Secret.class, resourceNames.saslUsersSecret()));

@@ -109,7 +109,9 @@ public record FourLetterWordProbes(MemberProbe probe, ExecutorService executor, 
       BiFunction<MemberProbe, Integer, T> query,
       Function<T, ? extends ParsedResponse<?>> firstReading) {
     T plain = query.apply(probe, ServerLine.CLIENT_PORT);
-    if (pod.tls() != TlsStage.REQUIRED || !firstReading.apply(plain).failedWith(Cause.REFUSED)) {
+    if (pod.tls() != TlsStage.REQUIRED
+        || !pod.clientTls().hasPort()
+        || !firstReading.apply(plain).failedWith(Cause.REFUSED)) {
       return plain;
     }
     T encrypted = query.apply(probe.overTls(), ServerLine.TLS_CLIENT_PORT);

@@ -16,7 +16,8 @@ import java.util.Set;
  * @param externalServiceCount how many voters should have a Service for clients outside of the
  *     Kubernetes cluster
  * @param hasObservers whether the spec requests observers
- * @param tlsSettings the TLS settings; empty for plaintext only
+ * @param hasMemberTls whether the spec requests TLS between members
+ * @param tlsSettings the TLS settings for clients; empty if they use plaintext
  * @param hasNetworkPolicy whether the spec requests a NetworkPolicy
  * @param missingPods names of the pods that were missing when the status was written
  * @param publishedOutline the plan preview in the status; empty if there is none
@@ -27,6 +28,7 @@ public record ObservationRequest(
     int memberServiceCount,
     int externalServiceCount,
     boolean hasObservers,
+    boolean hasMemberTls,
     Optional<TlsSettings> tlsSettings,
     boolean hasNetworkPolicy,
     Set<String> missingPods,

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.PodFacts.Placement;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestartMarkers;
@@ -89,8 +90,10 @@ final class PodReader {
                 .map(text -> Revision.parse(text).withStaleAddresses(hostAliases.areStaleOn(pod))),
             ObservedPodTemplate.configMapName(new PodTemplateSpec(meta, pod.getSpec())),
             annotation(pod, Labels.VERSION).flatMap(ZooKeeperVersion::parse),
-            annotation(pod, Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN),
-            AuthStage.of(NullSafe.annotations(meta))),
+            TlsStage.of(NullSafe.annotations(meta)),
+            ClientTls.of(NullSafe.annotations(meta)),
+            AuthStage.of(NullSafe.annotations(meta)),
+            annotation(pod, Labels.RESTART_AT)),
         Optional.ofNullable(pod.getStatus()).map(s -> s.getPodIP()).filter(ip -> !ip.isEmpty()),
         placement(pod),
         new PodFacts.Limits(

@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Reads from a member's log how many sessions the next change of TLS would close. A member at the
- * stage Accepting counts the sessions with TLS, and a member at a later stage those without mutual
- * TLS. The start script logs the number periodically while the operator needs it.
+ * Reads from a member's log how many sessions the next change of TLS would close. A member that is
+ * about to close its TLS port counts the sessions with TLS, and any other those without mutual TLS.
+ * The start script logs the number periodically while the operator needs it.
  */
 public final class SessionsAtRiskCounter {
   /**

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.state.TlsFacts.ClientSecret;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.RecordKeys;
 import dev.quorate.model.ResourceKeys;
@@ -17,6 +18,7 @@ import dev.quorate.model.SecretData;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 
 /**
  * Collects the {@link TlsFacts} of an ensemble. It reads the certificate Secrets, checks which
@@ -43,7 +46,8 @@ public final class TlsReader {
      * @param secretData the decoded data of the members' certificate Secret, with the name of a
      *     client CA that the server must no longer trust
      */
-    boolean hasLoadedCertificates(String address, Map<String, String> secretData);
+    boolean hasLoadedCertificates(
+        String address, ClientTls clientTls, Map<String, String> secretData);
 
     /** The number of client sessions without mutual TLS. */
     Probed<Integer> sessionsAtRisk(String address);
@@ -84,9 +88,13 @@ public final class TlsReader {
       return TlsFacts.NONE;
     }
     var secretData = decodeData(secret);
-    var clientData = decodeData(live.get(Secret.class, resourceNames.clientTlsSecret()));
+    boolean hasTlsClients = desired.isPresent() || servesTlsClients(resourceNames, live, pods);
+    // The client Secret and the server certificate stay after spec.tls is removed, and then age.
+    var clientData =
+        decodeData(
+            live.get(Secret.class, resourceNames.clientTlsSecret()).filter(_ -> hasTlsClients));
     var caData = decodeData(live.get(Secret.class, resourceNames.caSecret()));
-    var cas = readCas(caData, secretData, clientData);
+    var cas = readCas(caData, secretData, desired.isPresent() ? clientData : Map.of());
     var expected = new TreeMap<>(secretData);
     findDistrustedCa(caData, decodeData(live.get(Secret.class, resourceNames.credentialsSecret())))
         .ifPresent(name -> expected.put(RecordKeys.REMOVED_CLIENT_CA, name));
@@ -95,6 +103,7 @@ public final class TlsReader {
         secret.map(
             _ -> CertificateReader.read(secretData.getOrDefault(ResourceKeys.MEMBER_PEM, ""))),
         Optional.ofNullable(secretData.get(ResourceKeys.SERVER_PEM))
+            .filter(_ -> hasTlsClients)
             .map(_ -> CertificateReader.readPresented(secretData)),
         CertificateReader.subjects(secretData.getOrDefault(ResourceKeys.MEMBERS_CA, "")),
         cas,
@@ -105,6 +114,16 @@ public final class TlsReader {
             .map(s -> findOutdatedMembers(resourceNames, s, expected, cas, tlsPods))
             .orElseGet(TreeSet::new),
         countSessionsAtRisk(resourceNames, desired, tlsPods));
+  }
+
+  private static boolean servesTlsClients(
+      ResourceNames names, LiveObjects live, SortedMap<MemberId, PodFacts> pods) {
+    var ofTemplate =
+        live.get(StatefulSet.class, names.votersStatefulSet())
+            .map(set ->
+                ClientTls.of(NullSafe.annotations(set.getSpec().getTemplate().getMetadata())));
+    return Stream.concat(ofTemplate.stream(), pods.values().stream().map(PodFacts::clientTls))
+        .anyMatch(ClientTls::hasPort);
   }
 
   static Map<String, String> decodeData(Optional<Secret> secret) {
@@ -145,7 +164,7 @@ public final class TlsReader {
 
   private static SortedMap<MemberId, PodFacts> podsServingTls(SortedMap<MemberId, PodFacts> pods) {
     var tlsPods = new TreeMap<>(pods);
-    tlsPods.values().removeIf(pod -> !pod.tls().servesTls() || pod.isInTerminalPhase());
+    tlsPods.values().removeIf(pod -> !pod.tls().usesTls() || pod.isInTerminalPhase());
     return tlsPods;
   }
 
@@ -161,12 +180,14 @@ public final class TlsReader {
       Optional<CaFacts> cas,
       SortedMap<MemberId, PodFacts> tlsPods) {
     var secretChangedAt = SecretCheckCache.lastChangedAt(secret.getMetadata());
+    var issuedAt =
+        CertificateReader.read(secretData.getOrDefault(ResourceKeys.MEMBER_PEM, "")).createdAt();
     boolean noRotation = cas.filter(a -> a.step() != RotationStep.SETTLED).isEmpty();
     var podsToCheck = new TreeMap<>(tlsPods);
     podsToCheck
         .values()
-        .removeIf(
-            pod -> noRotation && (pod.terminating() || pod.createdAt().isAfter(secretChangedAt)));
+        .removeIf(pod ->
+            noRotation && (pod.terminating() || isNewerThan(pod, secretChangedAt, issuedAt)));
     var outdated = new TreeSet<>(podsToCheck.keySet());
     outdated.removeAll(
         checkCache
@@ -176,17 +197,31 @@ public final class TlsReader {
                 podsToCheck,
                 pod ->
                     pod.ip()
-                        .filter(a -> probes.hasLoadedCertificates(a, secretData))
+                        .filter(a -> probes.hasLoadedCertificates(a, pod.clientTls(), secretData))
                         .map(_ -> true))
             .keySet());
     return outdated;
   }
 
+  /**
+   * A check of the election port leaves a warning in the member's log, so there only a new
+   * certificate counts as a change. A new ensemble gets its pods in the same second.
+   */
+  private static boolean isNewerThan(PodFacts pod, Instant secretChangedAt, Instant issuedAt) {
+    return pod.clientTls().hasPort()
+        ? pod.createdAt().isAfter(secretChangedAt)
+        : !pod.createdAt().isBefore(issuedAt);
+  }
+
   private static boolean isAboutToCloseSessions(Optional<TlsSettings> desired, PodFacts pod) {
-    return pod.tls() == TlsStage.ACCEPTING
-        ? desired.isEmpty()
-        : !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT)
-            && desired.filter(tls -> tls.required() && !tls.forceRejectPlaintext()).isPresent();
+    return switch (pod.clientTls()) {
+      case NONE -> false;
+      case CLOSING -> desired.isEmpty();
+      case OPEN ->
+          pod.tls() != TlsStage.ACCEPTING
+              && !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT)
+              && desired.filter(tls -> tls.required() && !tls.forceRejectPlaintext()).isPresent();
+    };
   }
 
   private SortedMap<MemberId, Probed<Integer>> countSessionsAtRisk(
@@ -207,7 +242,7 @@ public final class TlsReader {
   }
 
   private Probed<Integer> sessionsAtRiskOf(ResourceNames resourceNames, PodFacts pod) {
-    if (pod.has(PodFacts.Flag.ADMIN_ON_LOOPBACK) || pod.tls() == TlsStage.ACCEPTING) {
+    if (pod.has(PodFacts.Flag.ADMIN_ON_LOOPBACK) || pod.clientTls() == ClientTls.CLOSING) {
       return probes.sessionsAtRisk(resourceNames.namespace(), pod.name());
     }
     return pod.ip()

@@ -29,6 +29,9 @@ public final class BegunRollout {
     return state
         .statefulSet(role)
         .flatMap(StatefulSetFacts::template)
+        // The template of a single voter skips TLS stages without a rollout.
+        .filter(template ->
+            state.pods().allMatch(pod -> pod.tls().isCompatibleWith(template.tlsStage())))
         .flatMap(ObservedPodTemplate::revision)
         .filter(revision ->
             state.members().values().stream()

@@ -75,7 +75,8 @@ public record PendingTemplate(
     return live.revision().filter(current -> !current.equals(revision)).isPresent()
         && pods()
             .flatMap(pod -> pod.revision().stream())
-            .noneMatch(running -> running.isFrom(revision));
+            .noneMatch(
+                running -> input.desired().revisions().acceptedFor(role).anyMatch(running::isFrom));
   }
 
   /**

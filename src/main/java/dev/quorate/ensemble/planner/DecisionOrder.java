@@ -61,6 +61,7 @@ import dev.quorate.ensemble.planner.restart.RestartGate;
 import dev.quorate.ensemble.planner.restart.RollingRestartRule;
 import dev.quorate.ensemble.planner.restart.SpreadVotersRule;
 import dev.quorate.ensemble.planner.tls.CertificateRule;
+import dev.quorate.ensemble.planner.tls.CertificateState;
 import dev.quorate.ensemble.planner.tls.PlaintextClientCheck;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.planner.volume.RetainedDataCheck;
@@ -399,7 +400,7 @@ final class DecisionOrder {
       String name = input.names().observersStatefulSet();
       objects.add(new StatefulSetBuilder().withNewMetadata().withName(name).endMetadata().build());
     }
-    if (input.ensemble().tls().isPresent()) {
+    if (input.ensemble().tls().isPresent() || new CertificateState(input).areNeeded()) {
       objects.addAll(CertificateSecrets.emptySecrets(input.ensemble()));
     }
     objects.addAll(AuthSecrets.mounted(input.ensemble(), input.topology()));

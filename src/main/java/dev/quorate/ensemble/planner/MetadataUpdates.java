@@ -103,8 +103,16 @@ record MetadataUpdates(PlanInput input) {
         .filter(set -> set.version().observed())
         .flatMap(set -> set.template())
         .flatMap(ObservedPodTemplate::revision)
-        .filter(pod::runsRevision)
+        .filter(live -> pod.runsRevision(live) || areBothAccepted(member, live))
         .isPresent();
+  }
+
+  /** A single voter is up to date although its next pod skips TLS stages. */
+  private boolean areBothAccepted(ObservedMember member, String templateRevision) {
+    var revisions = input.desired().revisions();
+    return revisions.votersAtCurrentTlsStage().isPresent()
+        && member.runsDesiredRevision(revisions)
+        && revisions.forMember(member.id()).equals(Optional.of(templateRevision));
   }
 
   private Optional<String> findControllerRevision(String kind, String name) {

@@ -83,7 +83,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
     var tls = Optional.ofNullable(cluster.getSpec()).map(spec -> spec.tls());
     boolean tlsChangeRequested =
         tls.isEmpty()
-            ? state.tls().memberCertificate().isPresent()
+            ? state.servesTlsClients() || hasStoppedWithTlsClients(state)
             : tls.get().clients() == TlsClients.REQUIRED && acceptsPlaintext(state);
     if (tlsChangeRequested) {
       return listUsers(cluster, isPending(tls.isPresent(), state));
@@ -107,6 +107,12 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
             .isPresent();
   }
 
+  private static boolean hasStoppedWithTlsClients(ObservedState state) {
+    return state.statefulSet(Role.VOTER).stream()
+        .flatMap(set -> set.template().stream())
+        .anyMatch(template -> template.clientTls().hasPort());
+  }
+
   /**
    * Whether members still accept the logins that the change would lock out. After the change, a
    * missing permission must not invalidate the spec, for example whenever a pod is replaced.
@@ -114,7 +120,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
   private static boolean isPending(boolean wantsTls, ObservedState state) {
     return wantsTls
         ? state.pods().anyMatch(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
-        : state.servesTls();
+        : state.servesTlsClients();
   }
 
   private UsersByAuthMethod listUsers(ZookeeperCluster cluster, boolean isPending) {

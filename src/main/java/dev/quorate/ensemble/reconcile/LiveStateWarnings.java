@@ -2,6 +2,7 @@ package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.state.ExternalCertificate;
+import dev.quorate.ensemble.state.health.MemberTlsWait;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.SpecWarning;
@@ -54,6 +55,11 @@ record LiveStateWarnings(
             ensemble, observation.state().tls().externalCertificate(), observation.objects()::get);
     return new ValidationResult.Valid(ensemble, live.all(), valid.advisories())
         .withWarnings(AccessRulesWarnings.of(ensemble, observation.state()))
+        .withWarnings(
+            new MemberTlsWait(ensemble, observation.state())
+                .findUnexpectedCause().stream()
+                    .map(cause -> new SpecWarning(Reason.SPEC_WARNING, "spec.memberTls", cause))
+                    .toList())
         .withWarnings(valid.warnings());
   }
 

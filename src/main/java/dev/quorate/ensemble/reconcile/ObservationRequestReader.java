@@ -36,6 +36,7 @@ final class ObservationRequestReader {
             .map(count -> Math.clamp(count, 0, Ensemble.MAX_VOTERS))
             .orElse(0),
         spec.map(ZookeeperClusterSpec::observers).map(ObserversSpec::replicas).orElse(0) > 0,
+        spec.map(ZookeeperClusterSpec::memberTls).orElse(true),
         TlsMapper.fromCluster(cluster, resourceNames),
         spec.map(ZookeeperClusterSpec::networkPolicy).isPresent(),
         MissingPods.namesIn(status),

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.Ensemble;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
@@ -13,8 +14,10 @@ import java.util.TreeSet;
  * @param trustedCas names of all CAs that members should accept as issuers of member certificates
  * @param step progress of the CA rotation
  * @param stepPublishedAt when applications got the current step; empty if that is not recorded yet
- * @param createdAt when the ensemble got its first CA
+ * @param createdAt when clients first got a CA or, while they have none, when the first was created
+ * @param isForMembersOnly whether no client has got a CA yet
  * @param renewalTime when the next CA rotation is due
+ * @param expiresAt when the CA that signs expires
  */
 public record CaFacts(
     String signingCa,
@@ -22,10 +25,17 @@ public record CaFacts(
     RotationStep step,
     Optional<Instant> stepPublishedAt,
     Instant createdAt,
-    Instant renewalTime) {
+    boolean isForMembersOnly,
+    Instant renewalTime,
+    Instant expiresAt) {
 
   public CaFacts {
     trustedCas = Collections.unmodifiableSortedSet(new TreeSet<>(trustedCas));
+  }
+
+  /** The member certificate lasts as long as its CA, unless clients see it too. */
+  public boolean hasIntendedLifetime(CertificateFacts member, Ensemble ensemble) {
+    return member.expiresAt().equals(expiresAt) == ensemble.tls().isEmpty();
   }
 
   /** The progress of a CA rotation. */

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.Ensemble;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,14 +34,16 @@ public record CaRotation(Phase phase, Optional<Instant> deadline) {
     CA_SECRET_LOST
   }
 
-  /** Returns the rotation that is announced or in progress. */
-  public static Optional<CaRotation> find(ObservedState state, TlsSettings desired) {
-    return findWithRequest(state, desired.renewCasAt());
+  /** Returns the rotation that is announced or in progress, if it concerns applications. */
+  public static Optional<CaRotation> find(ObservedState state, Ensemble ensemble) {
+    return ensemble.tls().isPresent()
+        ? findWithRequest(state, ensemble.requests().renewCasAt())
+        : find(state);
   }
 
-  /** Like {@link #find(ObservedState, TlsSettings)}, if TLS is disabled or no spec was accepted. */
+  /** Like {@link #find(ObservedState, Ensemble)}, if no spec was accepted. */
   public static Optional<CaRotation> find(ObservedState state) {
-    return state.servesTls() ? findWithRequest(state, Optional.empty()) : Optional.empty();
+    return state.servesTlsClients() ? findWithRequest(state, Optional.empty()) : Optional.empty();
   }
 
   private static Optional<CaRotation> findWithRequest(
@@ -51,7 +53,10 @@ public record CaRotation(Phase phase, Optional<Instant> deadline) {
         .map(phase ->
             switch (phase) {
               case ANNOUNCED, AWAITING_TRUST, AWAITING_CERTIFICATES ->
-                  new CaRotation(phase, tls.nextCaRotationStepTime(requestedAt));
+                  new CaRotation(
+                      phase,
+                      tls.nextCaRotationStepTime(
+                          requestedAt, CertificateSwitchSchedule.TRUST_GRACE_PERIOD));
               case PUBLISHING, AWAITING_MEMBERS, CA_SECRET_LOST ->
                   new CaRotation(phase, Optional.empty());
             });

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.ensemble.state.ExternalCertificate.ClientTrust;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.Ensemble;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -29,10 +29,10 @@ public record CertificateSwitchSchedule(
   /**
    * Returns when members should switch to the new certificate.
    *
-   * @param desired the TLS settings, in which the user can request an earlier time; it counts only
-   *     if it is after the CA was published to applications
+   * @param requests the user can request an earlier time; it counts only if it is after the CA was
+   *     published to applications
    */
-  public Instant switchTime(ClientTrust clientTrust, TlsSettings desired, Instant now) {
+  public Instant switchTime(ClientTrust clientTrust, Ensemble.Requests requests, Instant now) {
     var publishedAt = clientTrust.publishedAt().orElse(now);
     if (publishedAt.isBefore(tlsEnabledAt.plus(INITIAL_SETUP_PERIOD))) {
       return publishedAt;
@@ -44,7 +44,7 @@ public record CertificateSwitchSchedule(
         latestTime.isBefore(defaultTime) || !isRestartEnough(clientTrust)
             ? latestTime
             : defaultTime;
-    return desired
+    return requests
         .renewCasAt()
         .filter(time -> time.isAfter(publishedAt) && time.isBefore(switchTime))
         .orElse(switchTime);

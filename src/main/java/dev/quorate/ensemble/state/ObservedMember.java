@@ -45,7 +45,8 @@ public record ObservedMember(
    * has no revision annotation (invariant I2), or if no member of this role is desired.
    */
   public boolean runsDesiredRevision(Revisions desired) {
-    return pod.flatMap(facts -> desired.forMember(id).filter(facts::runsRevision)).isPresent()
+    return pod.filter(facts -> desired.acceptedFor(id.role()).anyMatch(facts::runsRevision))
+            .isPresent()
         && !needsSyncGuard(desired)
         && !needsAccessRules(desired);
   }

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.FieldSelection;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
@@ -71,7 +72,12 @@ public record ObservedPodTemplate(
 
   /** The TLS stage of servers that are started from this template. */
   public TlsStage tlsStage() {
-    return annotation(Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN);
+    return TlsStage.of(annotations());
+  }
+
+  /** Whether servers that are started from this template accept TLS from clients. */
+  public ClientTls clientTls() {
+    return ClientTls.of(annotations());
   }
 
   /** Whether servers that are started from this template require a client certificate. */

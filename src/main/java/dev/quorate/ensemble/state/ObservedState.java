@@ -2,8 +2,10 @@ package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AccessRulesStage;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberRecords;
+import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
@@ -137,6 +139,11 @@ public record ObservedState(
     return knownMembership().map(RecordedMembership::servers).orElse(List.of());
   }
 
+  /** The committed servers or, without a leader, the recorded ones. */
+  public List<ServerLine> knownServers() {
+    return quorum.config().ifKnown().map(QuorumConfig::servers).orElseGet(this::recordedServers);
+  }
+
   /** The ID of the history that volumes must belong to; empty for the ensemble's first history. */
   public Optional<String> history() {
     return membership.equals(Probed.known(Optional.empty()))
@@ -227,10 +234,26 @@ public record ObservedState(
     return templatesInUse().map(ObservedPodTemplate::tlsStage);
   }
 
-  /** Whether any pod or pod template has a TLS port. */
-  public boolean servesTls() {
-    return Stream.concat(pods().map(PodFacts::tls), templateTlsStages())
-        .anyMatch(TlsStage::servesTls);
+  /** The TLS stages of all servers that run, or that the current pod templates would start. */
+  public List<TlsStage> tlsStages() {
+    return Stream.concat(livePods().map(PodFacts::tls), templateTlsStages()).toList();
+  }
+
+  /** Like {@link #tlsStages}, for TLS with clients. */
+  public List<ClientTls> clientTlsStages() {
+    return Stream.concat(
+            livePods().map(PodFacts::clientTls),
+            templatesInUse().map(ObservedPodTemplate::clientTls))
+        .toList();
+  }
+
+  /** Whether any pod or pod template has the TLS client port. */
+  public boolean servesTlsClients() {
+    return clientTlsStages().stream().anyMatch(ClientTls::hasPort);
+  }
+
+  private Stream<PodFacts> livePods() {
+    return pods().filter(pod -> !pod.isInTerminalPhase());
   }
 
   /** Like {@link #templateTlsStages}, for the authentication stages. */
@@ -243,9 +266,7 @@ public record ObservedState(
    * start.
    */
   public List<AuthStage> authStages() {
-    return Stream.concat(
-            pods().filter(pod -> !pod.isInTerminalPhase()).map(facts -> facts.settings().auth()),
-            templateAuthStages())
+    return Stream.concat(livePods().map(facts -> facts.settings().auth()), templateAuthStages())
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.HostName;
 import dev.quorate.model.Revision;
 import dev.quorate.model.ServerLine;
@@ -63,15 +64,19 @@ public record PodFacts(
    * @param version the ZooKeeper version that the pod was created for; empty if an earlier release
    *     created it
    * @param tls the step of the switch between plaintext and TLS that the server runs with
+   * @param clientTls whether the server accepts TLS from clients
    * @param auth the SASL stage of the server, and what it does with the credentials of adopted
    *     servers
+   * @param restartAt the ensemble's restart annotation when the pod was created
    */
   public record Settings(
       Optional<Revision> revision,
       Optional<String> configMap,
       Optional<ZooKeeperVersion> version,
       TlsStage tls,
-      AuthStage auth) {}
+      ClientTls clientTls,
+      AuthStage auth,
+      Optional<String> restartAt) {}
 
   /**
    * The limits that the server runs with.
@@ -222,6 +227,10 @@ public record PodFacts(
     return settings.tls();
   }
 
+  public ClientTls clientTls() {
+    return settings.clientTls();
+  }
+
   public ContainerState container() {
     return process.container();
   }
@@ -331,8 +340,7 @@ public record PodFacts(
 
   /** The {@code host:port} for client sessions. Uses the TLS port if the server offers TLS. */
   public Optional<String> clientAddress() {
-    return address(
-        settings.tls().servesTls() ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT);
+    return address(clientTls().hasPort() ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT);
   }
 
   /** The {@code host:port} for plaintext client sessions. The server may not accept them. */

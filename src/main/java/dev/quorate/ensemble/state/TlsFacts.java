@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
-import dev.quorate.model.TlsSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -80,16 +80,17 @@ public record TlsFacts(
 
   /**
    * When the next step of the CA rotation may be taken. Applications have to be restarted between
-   * steps and the operator cannot check that, so they get a grace period.
-   *
-   * @param desired the TLS settings, in which the user can request an earlier time
+   * steps and the operator cannot check that, so they get a grace period. Without {@code spec.tls},
+   * only backup pods need time to load the certificates. The user can request an earlier time.
    */
-  public Optional<Instant> nextCaRotationStepTime(TlsSettings desired) {
-    return nextCaRotationStepTime(desired.renewCasAt());
+  public Optional<Instant> nextCaRotationStepTime(Ensemble ensemble) {
+    return nextCaRotationStepTime(
+        ensemble.requests().renewCasAt(),
+        ensemble.tls().isPresent() ? CertificateSwitchSchedule.TRUST_GRACE_PERIOD : RELOAD_TIMEOUT);
   }
 
   /** A request applies to one step only, because members get a new certificate after each step. */
-  Optional<Instant> nextCaRotationStepTime(Optional<Instant> requestedAt) {
+  Optional<Instant> nextCaRotationStepTime(Optional<Instant> requestedAt, Duration gracePeriod) {
     if (cas.isEmpty() || memberCertificate.isEmpty()) {
       return Optional.empty();
     }
@@ -98,11 +99,7 @@ public record TlsFacts(
     var defaultTime =
         switch (signing.step()) {
           case SETTLED -> signing.renewalTime();
-          case INTRODUCED, REPLACED ->
-              signing
-                  .stepPublishedAt()
-                  .orElse(since)
-                  .plus(CertificateSwitchSchedule.TRUST_GRACE_PERIOD);
+          case INTRODUCED, REPLACED -> signing.stepPublishedAt().orElse(since).plus(gracePeriod);
           case REMOVED -> Instant.MIN;
         };
     // Certificates record whole seconds, so a fraction would also request the step after this one.

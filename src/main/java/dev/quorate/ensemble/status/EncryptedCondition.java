@@ -3,6 +3,8 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.TlsStatus;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.health.MemberTlsWait;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
@@ -31,14 +33,18 @@ final class EncryptedCondition {
   private static Optional<ConditionValue> evaluateStages(ConditionInput input) {
     var stages = memberStages(input);
     var target = input.ensemble().map(Ensemble::tlsStage);
-    if (target.filter(TlsStage::servesTls).isEmpty()
-        && stages.stream().noneMatch(TlsStage::servesTls)) {
+    if (target.filter(TlsStage::usesTls).isEmpty()
+        && stages.stream().noneMatch(TlsStage::usesTls)) {
       return Optional.empty();
     }
     if (!stages.isEmpty()
         && Collections.min(stages) == TlsStage.REQUIRED
         && target.orElse(TlsStage.REQUIRED) == TlsStage.REQUIRED) {
       return Optional.of(evaluateEncrypted(input, stages.size()));
+    }
+    var waitCause = findWaitCause(input);
+    if (waitCause.isPresent()) {
+      return waitCause.map(cause -> ConditionValue.ofFalse(Reason.SWITCHING_TLS, cause));
     }
     if (target.equals(Optional.of(TlsStage.ACCEPTING))) {
       return Optional.of(
@@ -56,9 +62,18 @@ final class EncryptedCondition {
   static Optional<ConditionValue> findSwitchInProgress(ConditionInput input) {
     var stages = memberStages(input);
     var heldAt = input.ensemble().map(Ensemble::tlsStage).filter(TlsStage.ACCEPTING::equals);
-    return stages.stream().allMatch(stage -> heldAt.equals(Optional.of(stage)))
+    return findWaitCause(input).isPresent()
+            || stages.stream().allMatch(stage -> heldAt.equals(Optional.of(stage)))
         ? Optional.empty()
         : evaluate(input).filter(result -> !result.isTrue());
+  }
+
+  private static Optional<String> findWaitCause(ConditionInput input) {
+    return input.ensemble().flatMap(spec -> new MemberTlsWait(spec, input.state()).findCause());
+  }
+
+  private static long countWithoutClientTls(ConditionInput input) {
+    return input.state().pods().filter(pod -> pod.clientTls() != ClientTls.OPEN).count();
   }
 
   /**
@@ -76,13 +91,15 @@ final class EncryptedCondition {
   }
 
   private static ConditionValue evaluateEncrypted(ConditionInput input, int members) {
-    if (!isTlsRequired(input)) {
+    if (input.ensemble().flatMap(Ensemble::tls).isPresent() && countWithoutClientTls(input) > 0) {
+      return ConditionValue.ofFalse(
+          Reason.SWITCHING_TLS,
+          "traffic between members uses TLS only; %d of %d members must restart to accept TLS from clients"
+              .formatted(countWithoutClientTls(input), members));
+    }
+    if (!isTlsRequired(input) || countWithoutClientTls(input) > 0) {
       return ConditionValue.ofTrue(
-          Reason.AS_EXPECTED,
-          "traffic between members uses TLS only; "
-              + (input.state().hasTlsOnlyMember()
-                  ? "members reject plaintext clients until they have restarted"
-                  : "clients can use TLS or plaintext"));
+          Reason.AS_EXPECTED, "traffic between members uses TLS only; " + describeClients(input));
     }
     long acceptingPlaintext =
         input.state().members().values().stream()
@@ -98,6 +115,15 @@ final class EncryptedCondition {
         : ConditionValue.ofTrue(
             Reason.AS_EXPECTED,
             "traffic between members uses TLS only; clients must use TLS with a client certificate (mTLS)");
+  }
+
+  private static String describeClients(ConditionInput input) {
+    if (input.state().hasTlsOnlyMember()) {
+      return "members reject plaintext clients until they have restarted";
+    }
+    return input.state().servesTlsClients() || input.ensemble().flatMap(Ensemble::tls).isPresent()
+        ? "clients can use TLS or plaintext"
+        : "clients use plaintext";
   }
 
   /**
@@ -155,7 +181,8 @@ final class EncryptedCondition {
     var stages = memberStages(input);
     var endpoint = input.resourceNames().endpoint();
     boolean isEncrypted = !stages.isEmpty() && Collections.min(stages) == TlsStage.REQUIRED;
-    return (isEncrypted && isTlsRequired(input)) || input.state().hasTlsOnlyMember()
+    return (isEncrypted && isTlsRequired(input) && countWithoutClientTls(input) == 0)
+            || input.state().hasTlsOnlyMember()
         ? ResourceNames.toTlsEndpoint(endpoint)
         : endpoint;
   }
@@ -163,7 +190,7 @@ final class EncryptedCondition {
   /** Returns {@code status.tls}, or empty if no member serves TLS. */
   static Optional<TlsStatus> tlsStatus(ConditionInput input) {
     var stages = memberStages(input);
-    if (stages.stream().noneMatch(TlsStage::servesTls)) {
+    if (stages.stream().noneMatch(TlsStage::usesTls)) {
       return Optional.empty();
     }
     String stage = Collections.min(stages).text();

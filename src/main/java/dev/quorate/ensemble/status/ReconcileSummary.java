@@ -35,8 +35,7 @@ public sealed interface ReconcileSummary {
   /** Returns the rotation of the operator's CAs that is announced or in progress. */
   default Optional<CaRotation> caRotation() {
     return effective() instanceof Planned planned
-            && planned.validated().ensemble().tls().isPresent()
-        ? CaRotation.find(state(), planned.validated().ensemble().tls().orElseThrow())
+        ? CaRotation.find(state(), planned.validated().ensemble())
         : CaRotation.find(state());
   }
 

@@ -10,7 +10,9 @@ record TrustedCaEvents(EventCollector events) {
   void collect(ObservedState observed, List<Action> done) {
     var removed = observed.auth().credentials().removedClientCas();
     // Once TLS is off, the CAs are only cleaned up.
-    if (!removed.isEmpty() && observed.servesTls() && done.contains(new Action.CopyCredentials())) {
+    if (!removed.isEmpty()
+        && observed.servesTlsClients()
+        && done.contains(new Action.CopyCredentials())) {
       events.add(
           Reason.TRUSTED_CA_REMOVED,
           ("A CA was removed from spec.tls.trustedCAs or from one of its Secrets. Within five"

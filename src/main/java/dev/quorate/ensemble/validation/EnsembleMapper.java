@@ -36,6 +36,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -79,6 +80,7 @@ final class EnsembleMapper {
                 .toClientService(spec.replicas()),
             networkAccess(spec.networkPolicy(), defaults),
             new TreeSet<>(spec.applications().namespaces())),
+        spec.memberTls(),
         Optional.ofNullable(spec.tls())
             .map(tls -> TlsMapper.toTls(tls, input.metadata(), resourceNames)),
         new Ensemble.Requests(
@@ -88,7 +90,8 @@ final class EnsembleMapper {
                 .filter(restore -> restore.storage() != null)
                 .map(restore -> restoreSource(restore, defaults, resourceNames)),
             newHistoryRequest(input, resourceNames),
-            annotation(input, Labels.CONFIRM_LAYOUT).filter("true"::equals).isPresent()),
+            annotation(input, Labels.CONFIRM_LAYOUT).filter("true"::equals).isPresent(),
+            Timestamps.parse(input.annotation(Labels.RENEW_AUTHORITIES))),
         podSettings(spec.pod(), memory, userAssigned),
         new Ensemble.ChangeControl(
             new Ensemble.Rollout(

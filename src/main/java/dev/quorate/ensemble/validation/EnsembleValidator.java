@@ -111,6 +111,7 @@ public record EnsembleValidator(ValidationTables validationTables) {
           TlsRules::checkCertificateSource,
           TlsRules::checkCaRenewalAnnotation,
           TlsRules::checkClientsModePresent,
+          TlsRules::checkMemberTlsEnabled,
           TlsRules::checkHostNames,
           TlsRules::checkMetricsTlsSupported,
           TlsRules::checkUsersNotLockedOut,

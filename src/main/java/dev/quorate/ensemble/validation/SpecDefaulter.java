@@ -69,6 +69,7 @@ final class SpecDefaulter {
         logging(orEmpty(spec.logging(), LoggingSpec.class)),
         storage(spec.storage(), RETAIN_ALL),
         orEmpty(spec.clientService(), ClientServiceSpec.class),
+        orDefault(spec.memberTls(), true),
         spec.tls(),
         spec.sasl(),
         networkPolicy(orEmpty(spec.networkPolicy(), NetworkPolicySpec.class)),

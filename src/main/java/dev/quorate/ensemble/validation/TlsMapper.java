@@ -15,7 +15,6 @@ import dev.quorate.model.CertificateSource.RequestOptions;
 import dev.quorate.model.HostName;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsSettings;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Optional;
@@ -48,7 +47,6 @@ public final class TlsMapper {
         Optional.ofNullable(spec.certificate())
             .flatMap(certificate -> certificateSource(certificate, resourceNames)),
         "true".equals(annotations.get(Labels.REFUSE_PLAINTEXT)),
-        Timestamps.parse(annotations.get(Labels.RENEW_AUTHORITIES)),
         SpecValues.orDefault(spec.metrics(), TlsMetrics.PLAINTEXT));
   }
 

@@ -37,6 +37,9 @@ public record BackupTask(
    */
   public static final String JAAS_FILE_SETTING = "jaasFile";
 
+  /** The setting that is present if the only voter may return from a restart with TLS. */
+  public static final String FOLLOWS_TO_TLS_SETTING = "followsToTls";
+
   /**
    * Retains the {@code last} newest backups, and all backups of the last {@code days} days.
    *

@@ -56,18 +56,17 @@ class ClientFacingCertificateTest {
     var source = new CertificateSource("company", Optional.empty());
     var tls =
         new TlsSettings(
-            true,
-            Collections.emptySortedSet(),
-            Optional.of(source),
-            false,
-            switchRequestedAt,
-            TlsMetrics.PLAINTEXT);
+            true, Collections.emptySortedSet(), Optional.of(source), false, TlsMetrics.PLAINTEXT);
     var texts = new TreeMap<>(cas.issueForMembers(HOSTS, now));
     var external = readExternal();
     var keys =
         external.isPresent()
             ? ClientFacingCertificate.withExternal(
-                memberSecret, Ensembles.of(3).tls(tls).build(), external.get(), tlsEnabledAt, now)
+                memberSecret,
+                Ensembles.of(3).tls(tls).renewCasAt(switchRequestedAt).build(),
+                external.get(),
+                tlsEnabledAt,
+                now)
             : ClientFacingCertificate.withCurrent(memberSecret, now);
     texts.putAll(keys.toSecretData(texts));
     memberSecret = texts;

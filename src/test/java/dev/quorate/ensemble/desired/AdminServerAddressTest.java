@@ -39,7 +39,8 @@ class AdminServerAddressTest {
             formed.formed(),
             formed.maxUnavailable(),
             formed.addresses(),
-            new Security(formed.tls(), AuthStage.NONE, formed.security().flags())
+            new Security(
+                    formed.tls(), formed.clientTls(), AuthStage.NONE, formed.security().flags())
                 .with(Security.Flag.ADMIN_ON_LOOPBACK, loopbackByDefault),
             formed.data(),
             PodDnsMode.POD_ADDRESS),

@@ -49,7 +49,8 @@ class ConnectionAddressesTest {
         topology.formed(),
         topology.maxUnavailable(),
         Collections.unmodifiableSortedMap(addresses),
-        new Security(topology.tls(), AuthStage.NONE, topology.security().flags()),
+        new Security(
+            topology.tls(), topology.clientTls(), AuthStage.NONE, topology.security().flags()),
         new Topology.StoredData(
             Optional.empty(),
             false,

@@ -122,7 +122,9 @@ public record DesiredResourcesCase(Path folder) {
   }
 
   Topology topology() throws IOException {
-    var formed = Topologies.formed(ensemble());
+    var settled = Topologies.formed(ensemble());
+    // The shipped revisions are those of members without TLS, unless the spec has spec.tls.
+    var formed = ensemble().tls().isPresent() ? settled : settled.withTls(TlsStage.PLAIN);
     var file = folder.resolve("in-topology.yaml");
     if (Files.notExists(file)) {
       return formed;
@@ -141,6 +143,7 @@ public record DesiredResourcesCase(Path folder) {
             .orElse(formed.addresses()),
         new Security(
                 Optional.ofNullable(read.tls()).orElse(formed.tls()),
+                formed.clientTls(),
                 AuthStage.NONE,
                 formed.security().flags())
             .with(

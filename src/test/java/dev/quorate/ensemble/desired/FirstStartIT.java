@@ -8,10 +8,9 @@ import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.pod.JvmFlags;
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.EnsembleSession;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
@@ -60,8 +59,7 @@ class FirstStartIT {
     ensemble = ScriptedEnsemble.of(release, folder.resolve(release.version()));
     var rendered = ensembleSpec(release);
     ensemble.writeConfigFiles(
-        ConfigFiles.of(rendered, TlsStage.PLAIN, AuthStage.NONE, MemberScripts.fromClasspath())
-            .contents());
+        ConfigFiles.of(rendered, Security.NONE, MemberScripts.fromClasspath()).contents());
     var options =
         JvmFlags.of(rendered)
             .replace(MemberMount.CONFIG.path(), ensemble.configDir().toString())

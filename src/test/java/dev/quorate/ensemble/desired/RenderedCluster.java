@@ -40,9 +40,11 @@ record RenderedCluster(Topology topology, DesiredResources desired) {
   /** Renders a changed resource with the same topology, as before any member was changed. */
   RenderedCluster withChangedSpec(ObjectNode cluster) {
     var changed = FieldCase.toEnsemble(cluster);
-    // The SASL settings reach the pods only through the stage in the topology.
+    // The SASL settings and memberTls reach the pods only through the stages in the topology.
     var next = Topologies.formed(changed);
-    return of(changed, next.auth().equals(topology.auth()) ? topology : next);
+    return of(
+        changed,
+        next.auth().equals(topology.auth()) && next.tls() == topology.tls() ? topology : next);
   }
 
   Optional<String> revision(Role role) {

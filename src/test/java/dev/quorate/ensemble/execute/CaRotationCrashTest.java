@@ -53,7 +53,7 @@ class CaRotationCrashTest extends ApiServerTestBase {
 
     for (int step = 0; step < MAX_STEPS && trustedByMembers().contains(oldCa); step++) {
       if (!reconcileUntilTheSecondWrite() && !loadSecretOnOneMember()) {
-        now = facts().nextCaRotationStepTime(ENSEMBLE.tls().orElseThrow()).orElseThrow();
+        now = facts().nextCaRotationStepTime(ENSEMBLE).orElseThrow();
       }
       assertMutualTrust();
     }

@@ -64,7 +64,8 @@ class CertificateChangesTest extends ApiServerTestBase {
         .inNamespace("default")
         .tls(
             new TlsSettings(
-                true, new TreeSet<>(List.of(names)), source, false, switchAt, TlsMetrics.PLAINTEXT))
+                true, new TreeSet<>(List.of(names)), source, false, TlsMetrics.PLAINTEXT))
+        .renewCasAt(switchAt)
         .build();
   }
 

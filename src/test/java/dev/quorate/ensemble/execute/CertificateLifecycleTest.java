@@ -58,7 +58,8 @@ class CertificateLifecycleTest extends ApiServerTestBase {
     var source = Optional.of(new CertificateSource("company", Optional.empty()));
     var names = new TreeSet<>(List.of("zk.example.com"));
     return Ensembles.of(3)
-        .tls(new TlsSettings(false, names, source, false, requestedAt, TlsMetrics.PLAINTEXT))
+        .tls(new TlsSettings(false, names, source, false, TlsMetrics.PLAINTEXT))
+        .renewCasAt(requestedAt)
         .inNamespace("default")
         .build();
   }

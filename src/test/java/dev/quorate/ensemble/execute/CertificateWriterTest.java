@@ -9,6 +9,9 @@ import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.WriteResult;
+import dev.quorate.ensemble.state.CaFacts;
+import dev.quorate.ensemble.state.CertificateFacts;
+import dev.quorate.local.api.rest.FaultInjector;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
@@ -22,7 +25,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.ByteArrayInputStream;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
@@ -30,11 +35,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests writing the TLS Secrets, mainly when the cache differs from the API server. */
 class CertificateWriterTest extends ApiServerTestBase {
   private static final Ensemble ENSEMBLE = Ensembles.of(3).inNamespace("default").tls(true).build();
+  private static final Ensemble MEMBERS_ONLY =
+      Ensembles.of(3).inNamespace("default").memberTls().build();
   private static final Instant NOW = ObservedStates.NOW;
 
   private Secret secret(String name) {
@@ -59,6 +67,53 @@ class CertificateWriterTest extends ApiServerTestBase {
     assertThat(result).isInstanceOf(WriteResult.Failed.class);
     assertThat(secret("zk-ca")).isNull();
     assertThat(secret("zk-tls")).isNull();
+  }
+
+  /** No application has an earlier CA, so a provided certificate is not a change of CA. */
+  @Test
+  void firstSpecTlsOfAnOldEnsemblePublishesItsCasAndShortensTheCertificate() throws Exception {
+    liveWriter(MEMBERS_ONLY).createCertificates(NOW);
+    assertThat(memberCertificate().expiresAt()).isEqualTo(cas().expiresAt());
+    assertThat(secret("zk-client-tls")).isNull();
+
+    var later = NOW.plus(Duration.ofDays(100));
+    liveWriter(ENSEMBLE).createCertificates(later);
+
+    assertThat(cas().createdAt()).isEqualTo(later);
+    assertThat(cas().isForMembersOnly()).isFalse();
+    assertThat(memberCertificate().expiresAt()).isEqualTo(later.plus(Duration.ofDays(365)));
+  }
+
+  @Test
+  void interruptedReplacementOfLostCasIsRepeated() throws Exception {
+    liveWriter(MEMBERS_ONLY).createCertificates(NOW);
+    client.secrets().withName("zk-ca").delete();
+    var writes = new AtomicInteger();
+    var crash = new FaultInjector.Fault.Reject(403, "Forbidden", "the operator has crashed");
+    try (var _ =
+        server
+            .faultInjector()
+            .inject(r -> !r.verb().equals("get") && writes.getAndIncrement() > 0, crash)) {
+      assertThatThrownBy(() -> liveWriter(MEMBERS_ONLY).createCertificates(NOW.plusSeconds(1)))
+          .hasMessageContaining("crashed");
+    }
+
+    liveWriter(MEMBERS_ONLY).createCertificates(NOW.plusSeconds(2));
+
+    assertThat(memberCertificate().issuer()).isEqualTo(cas().signingCa());
+  }
+
+  private CertificateWriter liveWriter(Ensemble ensemble) {
+    return new CertificateWriter(ensemble, name -> Optional.ofNullable(secret(name)), client);
+  }
+
+  private CaFacts cas() throws GeneralSecurityException {
+    return EnsembleCas.read(SecretData.decodeAll(secret("zk-ca").getData())).toFacts();
+  }
+
+  private CertificateFacts memberCertificate() {
+    return CertificateReader.read(
+        SecretData.decode(secret("zk-tls").getData(), ResourceKeys.MEMBER_PEM).orElseThrow());
   }
 
   /** The previous CA may no longer be trusted. */
@@ -102,7 +157,6 @@ class CertificateWriterTest extends ApiServerTestBase {
                     Collections.emptySortedSet(),
                     Optional.of(source),
                     false,
-                    Optional.empty(),
                     TlsMetrics.PLAINTEXT))
             .build();
     var hosts = new TreeSet<>(CertificateHostNames.all(ensemble));

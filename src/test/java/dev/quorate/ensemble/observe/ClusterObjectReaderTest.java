@@ -27,7 +27,16 @@ class ClusterObjectReaderTest extends ApiServerTestBase {
     var deleted = Yaml.parse(PersistentVolumeClaim.class, "{metadata: {name: data-zk-0}}");
     var request =
         new ObservationRequest(
-            false, 0, 0, false, Optional.empty(), false, Set.of(), List.of(), AuthSettings.NONE);
+            false,
+            0,
+            0,
+            false,
+            false,
+            Optional.empty(),
+            false,
+            Set.of(),
+            List.of(),
+            AuthSettings.NONE);
 
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       var objects =
@@ -60,7 +69,7 @@ class ClusterObjectReaderTest extends ApiServerTestBase {
   }
 
   @Test
-  void rollbackSecretIsFetchedOnlyWhileTheAccessRulesWaitForIt() {
+  void rollbackSecretIsFetchedOnlyWhileTheAccessRulesOrTlsWaitForIt() {
     var names = Ensembles.of(3).adopted().inNamespace("default").build().names();
     var secret = Yaml.parse(Secret.class, "{metadata: {name: zk-rollback, namespace: default}}");
     client.resource(secret).create();
@@ -71,9 +80,12 @@ class ClusterObjectReaderTest extends ApiServerTestBase {
             "{metadata: {name: zk-membership}, data: {access-rules: %s}}".formatted(stage.text());
         var known = new LiveObjects("zk", List.of(Yaml.parse(ConfigMap.class, yaml)));
 
-        var objects = new ClusterObjectReader(executor).withRollbackSecret(known, names, client);
+        var reader = new ClusterObjectReader(executor);
 
-        assertThat(objects.all(Secret.class)).hasSize(stage == AccessRulesStage.WANTED ? 1 : 0);
+        assertThat(reader.withRollbackSecret(known, names, false, client).all(Secret.class))
+            .hasSize(stage == AccessRulesStage.WANTED ? 1 : 0);
+        assertThat(reader.withRollbackSecret(known, names, true, client).all(Secret.class))
+            .hasSize(1);
       }
     }
   }

@@ -2,9 +2,14 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.TlsSettings;
+import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.TreeMap;
 
 /** Reads the TLS facts from the Secrets of an API server, without probing members. */
@@ -13,7 +18,14 @@ public final class TlsObservations {
 
   public static TlsFacts read(Ensemble ensemble, KubernetesClient client, Instant now) {
     var names = ensemble.names();
-    var live = new LiveObjects(names.cluster(), client.secrets().list().getItems());
+    var objects = new ArrayList<HasMetadata>(client.secrets().list().getItems());
+    // The members serve TLS clients, also after spec.tls was removed.
+    objects.add(
+        Yaml.parse(
+            StatefulSet.class,
+            "{metadata: {name: zk}, spec: {template: {metadata: {annotations: {%s: Required}}}}}",
+            Labels.TLS));
+    var live = new LiveObjects(names.cluster(), objects);
     var external =
         ensemble
             .tls()

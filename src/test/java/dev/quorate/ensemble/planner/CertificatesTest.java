@@ -48,18 +48,12 @@ class CertificatesTest {
 
   private static Ensemble from(CertificateSource source) {
     return Ensembles.of(3)
-        .tls(
-            new TlsSettings(
-                true, NONE, Optional.of(source), false, Optional.empty(), TlsMetrics.PLAINTEXT))
+        .tls(new TlsSettings(true, NONE, Optional.of(source), false, TlsMetrics.PLAINTEXT))
         .build();
   }
 
   private static Ensemble withRotationRequest(Instant requested) {
-    return Ensembles.of(3)
-        .tls(
-            new TlsSettings(
-                true, NONE, Optional.empty(), false, Optional.of(requested), TlsMetrics.PLAINTEXT))
-        .build();
+    return Ensembles.of(3).tls(true).renewCasAt(Optional.of(requested)).build();
   }
 
   private static ObservedStates members(TlsFactsBuilder certificates) {
@@ -249,14 +243,8 @@ class CertificatesTest {
     var source = new CertificateSource("company", Optional.empty());
     var requested =
         Ensembles.of(3)
-            .tls(
-                new TlsSettings(
-                    true,
-                    NONE,
-                    Optional.of(source),
-                    false,
-                    Optional.of(yesterday.plusSeconds(1)),
-                    TlsMetrics.PLAINTEXT))
+            .tls(new TlsSettings(true, NONE, Optional.of(source), false, TlsMetrics.PLAINTEXT))
+            .renewCasAt(Optional.of(yesterday.plusSeconds(1)))
             .build();
     var now = planWithNewCa(yesterday, true, requested);
     assertThat(issuesCertificates(now)).isTrue();
@@ -434,8 +422,7 @@ class CertificatesTest {
         .isEqualTo("[wait for ClientsInPlaintext zk-2]");
     assertThat(nextRolloutStep(Ensembles.of(3).tls(false).build(), Probed.known(2)))
         .isEqualTo("[evict zk-0]");
-    var now =
-        new TlsSettings(true, NONE, Optional.empty(), true, Optional.empty(), TlsMetrics.PLAINTEXT);
+    var now = new TlsSettings(true, NONE, Optional.empty(), true, TlsMetrics.PLAINTEXT);
     assertThat(nextRolloutStep(Ensembles.of(3).tls(now).build(), Probed.known(2)))
         .isEqualTo("[evict zk-0]");
   }

@@ -144,7 +144,13 @@ class RestartCauseTest {
     var from = observerInputs(FieldCase.toEnsemble(field.withValue(field.from())));
     var to = observerInputs(FieldCase.toEnsemble(field.withValue(field.to())));
     String path = "spec." + field.toString().replace("observers.", "");
-    String expected = path.equals("spec.sasl.clients") ? RevisionInputs.SASL_STAGE : path;
+    String expected =
+        Map.of(
+                "spec.sasl.clients",
+                RevisionInputs.SASL_STAGE,
+                "spec.memberTls",
+                RevisionInputs.TLS_STAGE)
+            .getOrDefault(path, path);
     assertThat(to.changedSince(from)).anyMatch(name -> name.startsWith(expected));
   }
 

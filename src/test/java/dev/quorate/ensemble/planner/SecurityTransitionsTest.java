@@ -8,10 +8,10 @@ import dev.quorate.ensemble.desired.config.TlsConfig;
 import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -30,14 +30,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plans every change of {@code tls.clients} and {@code sasl.clients} with every kind of connected
- * client. The rendered zoo.cfg decides whether a member admits the client.
+ * Plans every change of {@code memberTls}, {@code tls.clients} and {@code sasl.clients} with every
+ * kind of connected client. The rendered zoo.cfg decides whether a member admits the client.
  */
 @Tag("slow")
 class SecurityTransitionsTest {
   private static final MemberScripts SCRIPTS = MemberScripts.fromClasspath();
   private static final Ensemble WITH_TLS = Ensembles.of(3).tls(false).build();
-  private static final int MAX_ROLLING_RESTARTS = 6;
+  private static final int MAX_ROLLING_RESTARTS = 7;
 
   private final PlannerFixture steps = new PlannerFixture();
 
@@ -47,9 +47,12 @@ class SecurityTransitionsTest {
     REQUIRED
   }
 
-  record Spec(Mode tls, Mode sasl) {
+  record Spec(boolean memberTls, Mode tls, Mode sasl) {
     Ensemble ensemble() {
       var builder = Ensembles.of(3);
+      if (memberTls) {
+        builder.memberTls();
+      }
       if (tls != Mode.OFF) {
         builder.tls(tls == Mode.REQUIRED);
       }
@@ -87,7 +90,7 @@ class SecurityTransitionsTest {
   /** Three members that were all started from the same pod template. */
   record Members(Ensemble ensemble, Topology topology) {
     String zooCfg() {
-      return ConfigFiles.of(ensemble, topology.tls(), topology.auth(), SCRIPTS)
+      return ConfigFiles.of(ensemble, topology.security(), SCRIPTS)
           .contents()
           .get(ResourceKeys.ZOO_CFG);
     }
@@ -109,11 +112,12 @@ class SecurityTransitionsTest {
     ObservedState observe(Client client) {
       var states =
           ObservedStates.healthy(3)
-              .stages(topology.tls(), topology.auth())
-              .rejectingPlaintext(TlsConfig.rejectsPlaintext(ensemble, topology.tls()))
+              .stages(topology.tls(), topology.clientTls(), topology.auth())
+              .rejectingPlaintext(TlsConfig.rejectsPlaintext(ensemble, topology.security()))
               .revision(Renderings.of(ensemble, topology, SCRIPTS).revisions().voters());
       IntStream.rangeClosed(1, 3).forEach(id -> states.version(id, ensemble.version().toString()));
-      boolean isCounted = topology.tls() == TlsStage.ACCEPTING ? client.tls : !client.certificate;
+      boolean isCounted =
+          topology.clientTls() == ClientTls.CLOSING ? client.tls : !client.certificate;
       var tls = TlsFactsBuilder.of(WITH_TLS).sessionsAtRisk(1, Probed.known(isCounted ? 1 : 0));
       var sasl =
           new AuthFacts.Sessions(
@@ -135,8 +139,11 @@ class SecurityTransitionsTest {
 
   static Stream<Arguments> transitions() {
     var specs =
-        Stream.of(Mode.values())
-            .flatMap(tls -> Stream.of(Mode.values()).map(sasl -> new Spec(tls, sasl)))
+        Stream.concat(
+                Stream.of(Mode.values()).map(sasl -> new Spec(false, Mode.OFF, sasl)),
+                Stream.of(Mode.values())
+                    .flatMap(
+                        tls -> Stream.of(Mode.values()).map(sasl -> new Spec(true, tls, sasl))))
             .toList();
     return specs.stream()
         .flatMap(from ->

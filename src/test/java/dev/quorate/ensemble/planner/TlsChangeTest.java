@@ -9,6 +9,7 @@ import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.TlsFacts;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
@@ -56,7 +57,8 @@ class TlsChangeTest {
     assertThat(nextStage(ENCRYPTED, members(TlsStage.PLAIN))).isEqualTo(TlsStage.ACCEPTING);
     assertThat(nextStage(ENCRYPTED, members(TlsStage.ACCEPTING))).isEqualTo(TlsStage.DIALLING);
     assertThat(nextStage(PLAIN, members(TlsStage.REQUIRED))).isEqualTo(TlsStage.DIALLING);
-    assertThat(nextStage(PLAIN, members(TlsStage.ACCEPTING))).isEqualTo(TlsStage.PLAIN);
+    assertThat(nextStage(PLAIN, members(TlsStage.ACCEPTING))).isEqualTo(TlsStage.ACCEPTING);
+    assertThat(nextStage(PLAIN, accepting())).isEqualTo(TlsStage.PLAIN);
   }
 
   /** An ensemble that cannot advance must still be able to roll back. */
@@ -82,7 +84,7 @@ class TlsChangeTest {
 
   @Test
   void failureOfTheFirstMemberWithTlsCanBeReverted() {
-    var states = accepting().tls(TlsStage.PLAIN).templateTls(TlsStage.ACCEPTING).unreachable(1);
+    var states = members(TlsStage.PLAIN).templateTls(TlsStage.ACCEPTING).unreachable(1);
     states.change(1, member -> member.tls = TlsStage.ACCEPTING);
     assertThat(nextStage(PLAIN, states)).isEqualTo(TlsStage.PLAIN);
   }
@@ -90,7 +92,7 @@ class TlsChangeTest {
   private static ObservedStates accepting() {
     var states = members(TlsStage.ACCEPTING, "zk-ca", "zk-tls", "zk-client-tls");
     List.of(1, 2, 3).forEach(id -> states.podCreatedAt(id, longAgo()));
-    return states.templateTls(TlsStage.ACCEPTING);
+    return states.tls(TlsStage.ACCEPTING, ClientTls.CLOSING);
   }
 
   /** The pod remains until it is force-deleted. */

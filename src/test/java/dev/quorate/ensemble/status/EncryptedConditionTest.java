@@ -160,12 +160,7 @@ class EncryptedConditionTest {
         Ensembles.of(3)
             .tls(
                 new TlsSettings(
-                    true,
-                    new TreeSet<>(),
-                    Optional.of(source),
-                    false,
-                    Optional.empty(),
-                    TlsMetrics.PLAINTEXT))
+                    true, new TreeSet<>(), Optional.of(source), false, TlsMetrics.PLAINTEXT))
             .build();
     var old =
         TlsFactsBuilder.certificate(

@@ -205,7 +205,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
         && (spec.tls() != null || annotations.stream().anyMatch(a -> a.containsKey(Labels.TLS)))) {
       throw new CommandException(
           "Nothing was changed. The members use the operator's certificates, which the previous servers do not trust. If the source had"
-              + " no TLS and no SASL between its servers, remove spec.tls. Otherwise a rollback works only while spec.adopt.members is set.");
+              + " no TLS and no SASL between its servers, remove spec.tls, and set spec.memberTls to false. Otherwise a rollback works only while spec.adopt.members is set.");
     }
     if (members != null && !annotations.stream().allMatch(a -> isCompatible(a, members))) {
       throw new CommandException(

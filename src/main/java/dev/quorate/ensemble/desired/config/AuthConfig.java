@@ -6,6 +6,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Jaas;
 import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,7 +22,8 @@ final class AuthConfig {
   private AuthConfig() {}
 
   /** Returns the keys, which override those of {@link TlsConfig}. */
-  static SortedMap<String, String> of(Ensemble ensemble, TlsStage tls, AuthStage stage) {
+  static SortedMap<String, String> of(Ensemble ensemble, Security security) {
+    var stage = security.auth();
     var keys = betweenServers(stage);
     if (!stage.servesSasl()) {
       return keys;
@@ -32,11 +34,13 @@ final class AuthConfig {
         .auth()
         .kerberos()
         .ifPresentOrElse(
-            kerberos -> addKerberos(kerberos, keys), () -> addDigestMd5(ensemble, tls, keys));
+            kerberos -> addKerberos(kerberos, keys),
+            () -> addDigestMd5(ensemble, security.tls(), keys));
     // Adding sasl to the scheme of tls.clients: Required would admit plaintext again.
-    if (stage.sasl() == AuthStage.Sasl.REQUIRED && !TlsConfig.rejectsPlaintext(ensemble, tls)) {
+    if (stage.sasl() == AuthStage.Sasl.REQUIRED
+        && !TlsConfig.rejectsPlaintext(ensemble, security)) {
       keys.put("enforce.auth.enabled", "true");
-      keys.put("enforce.auth.schemes", tls.servesTls() ? "sasl,x509" : "sasl");
+      keys.put("enforce.auth.schemes", security.clientTls().hasPort() ? "sasl,x509" : "sasl");
     }
     return keys;
   }
@@ -57,7 +61,7 @@ final class AuthConfig {
    */
   private static void addDigestMd5(Ensemble ensemble, TlsStage tls, Map<String, String> keys) {
     keys.put("fips-mode", "false");
-    if (tls.servesTls() && ensemble.version().compareTo(V3_9_6) < 0) {
+    if (tls.usesTls() && ensemble.version().compareTo(V3_9_6) < 0) {
       keys.put(TlsConfig.HOSTNAME_VERIFICATION_KEY, "false");
     }
   }

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.desired.config;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.job.BackupTask;
 import java.util.Map;
 import java.util.Set;
@@ -28,16 +28,16 @@ public final class BackupObserverConfig {
    * @param certificateDirectory the directory that contains the members' certificates
    */
   public static Map<String, String> of(
-      Ensemble ensemble, TlsStage stage, String certificateDirectory) {
+      Ensemble ensemble, Security security, String certificateDirectory) {
     var keys = new TreeMap<>(ZooCfg.userSettingsWithDefaults(ensemble));
     keys.keySet().retainAll(SHARED_KEYS);
-    TlsConfig.of(ensemble, stage)
+    TlsConfig.of(ensemble, security)
         .forEach((key, value) -> {
           if (key.startsWith(QUORUM_SSL_PREFIX) || QUORUM_TLS_KEYS.contains(key)) {
             keys.put(key, value);
           }
         });
-    if (stage.servesTls()) {
+    if (security.tls().usesTls()) {
       keys.put(
           QUORUM_SSL_PREFIX + "keyStore.location",
           certificateDirectory + "/" + ResourceKeys.MEMBER_PEM);

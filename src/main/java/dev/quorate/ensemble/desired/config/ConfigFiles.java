@@ -3,10 +3,9 @@ package dev.quorate.ensemble.desired.config;
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.object.PropertiesText;
-import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.SortedMap;
@@ -25,19 +24,18 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
   static final String LOGBACK_XML = "logback.xml";
   public static final String JAVA_SECURITY = "java.security";
 
-  public static ConfigFiles of(
-      Ensemble ensemble, TlsStage stage, AuthStage auth, MemberScripts memberScripts) {
+  public static ConfigFiles of(Ensemble ensemble, Security security, MemberScripts memberScripts) {
     var contents =
         contents(
-            ZooCfg.of(ensemble, stage, auth),
+            ZooCfg.of(ensemble, security),
             LogbackXml.of(ensemble.logging(), ensemble.config()),
             memberScripts.files());
     var revisionContents =
         contents(
-            ZooCfg.forRevision(ensemble, stage, auth),
+            ZooCfg.forRevision(ensemble, security),
             LogbackXml.forRevision(ensemble.logging()),
             memberScripts.revisionInputs());
-    if (auth.servesSasl()) {
+    if (security.auth().servesSasl()) {
       var jaas = AuthConfig.serverSection(ensemble);
       contents.put(ResourceKeys.JAAS_CONF, jaas);
       revisionContents.put(ResourceKeys.JAAS_CONF, jaas);

@@ -6,6 +6,7 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.List;
 import java.util.SortedMap;
@@ -79,24 +80,50 @@ public final class TlsConfig {
   }
 
   /** Returns whether servers close plaintext sessions. */
-  public static boolean rejectsPlaintext(Ensemble ensemble, TlsStage stage) {
-    return stage == TlsStage.REQUIRED && ensemble.tls().filter(TlsSettings::required).isPresent();
+  public static boolean rejectsPlaintext(Ensemble ensemble, Security security) {
+    return security.tls() == TlsStage.REQUIRED
+        && !security.has(Security.Flag.CLIENT_TLS_INCOMPLETE)
+        && ensemble.tls().filter(TlsSettings::required).isPresent();
   }
 
   /** Returns whether metrics are served only over TLS. */
   public static boolean isMetricsTlsOnly(Ensemble ensemble, TlsStage stage) {
-    return stage.servesTls()
+    return stage.usesTls()
         && ensemble
             .tls()
             .filter(tlsSettings -> tlsSettings.metrics() == TlsMetrics.REQUIRED)
             .isPresent();
   }
 
-  static SortedMap<String, String> of(Ensemble ensemble, TlsStage stage) {
+  static SortedMap<String, String> of(Ensemble ensemble, Security security) {
     var keys = new TreeMap<String, String>();
-    if (!stage.servesTls()) {
+    if (!security.tls().usesTls()) {
       return keys;
     }
+    addQuorumPorts(security.tls(), keys);
+    if (security.clientTls().hasPort()) {
+      addClientPorts(ensemble, security, keys);
+    } else {
+      // All members share one certificate, so its names prove nothing that its CA does not.
+      keys.put(HOSTNAME_VERIFICATION_KEY, "false");
+    }
+    return keys;
+  }
+
+  private static void addQuorumPorts(TlsStage stage, SortedMap<String, String> keys) {
+    keys.put("sslQuorumReloadCertFiles", "true");
+    keys.put("portUnification", Boolean.toString(stage != TlsStage.REQUIRED));
+    keys.put("sslQuorum", Boolean.toString(stage != TlsStage.ACCEPTING));
+    // Closing a TLS connection can block, which would block the server.
+    keys.put("leader.closeSocketAsync", "true");
+    keys.put("learner.closeSocketAsync", "true");
+    keys.put(CLIENT_HOSTNAME_VERIFICATION_KEY, "false");
+    keys.put("ssl.quorum.enabledProtocols", PROTOCOLS);
+    keys.put("ssl.quorum.ciphersuites", CIPHER_SUITES);
+  }
+
+  private static void addClientPorts(
+      Ensemble ensemble, Security security, SortedMap<String, String> keys) {
     keys.put("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
     keys.put("secureClientPort", Integer.toString(ServerLine.TLS_CLIENT_PORT));
     keys.put("client.portUnification", "true");
@@ -104,24 +131,15 @@ public final class TlsConfig {
     keys.put("authProvider.x509", "org.apache.zookeeper.server.auth.X509AuthenticationProvider");
     keys.put("ssl.clientAuth", "want");
     keys.put("client.certReload", "true");
-    keys.put("sslQuorumReloadCertFiles", "true");
-    keys.put("portUnification", Boolean.toString(stage != TlsStage.REQUIRED));
-    keys.put("sslQuorum", Boolean.toString(stage != TlsStage.ACCEPTING));
-    // Closing a TLS connection can block, which would block the server.
-    keys.put("leader.closeSocketAsync", "true");
-    keys.put("learner.closeSocketAsync", "true");
     // The dedicated member CA decides which peers are members. Hostname verification would need
     // reverse DNS.
     keys.put("fips-mode", "true");
-    keys.put(CLIENT_HOSTNAME_VERIFICATION_KEY, "false");
     if (ensemble.version().compareTo(V3_9) < 0) {
       keys.put(HOSTNAME_VERIFICATION_KEY, "false");
     }
     keys.put("ssl.enabledProtocols", PROTOCOLS);
-    keys.put("ssl.quorum.enabledProtocols", PROTOCOLS);
-    keys.put("ssl.quorum.ciphersuites", CIPHER_SUITES);
     keys.put(CLIENT_CIPHER_SUITES_KEY, CIPHER_SUITES + "," + RSA_CIPHER_SUITES);
-    if (rejectsPlaintext(ensemble, stage)) {
+    if (rejectsPlaintext(ensemble, security)) {
       keys.put("enforce.auth.enabled", "true");
       // The digest scheme is not listed, because its provider accepts any user name and password.
       keys.put("enforce.auth.schemes", "x509");
@@ -130,7 +148,6 @@ public final class TlsConfig {
         .tls()
         .map(TlsSettings::metrics)
         .ifPresent(metricsMode -> addMetrics(metricsMode, keys));
-    return keys;
   }
 
   /**

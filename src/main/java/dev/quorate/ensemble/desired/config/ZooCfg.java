@@ -2,12 +2,11 @@ package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.RecordLimit;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.StorageSettings;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
@@ -86,8 +85,8 @@ public final class ZooCfg {
         .multipliedBy(Long.parseLong(userSettingsWithDefaults(ensemble).get("initLimit")));
   }
 
-  static String of(Ensemble ensemble, TlsStage stage, AuthStage auth) {
-    var keys = effectiveSettings(ensemble, stage, auth);
+  static String of(Ensemble ensemble, Security security) {
+    var keys = effectiveSettings(ensemble, security);
     // ZooKeeper counts a log's padding toward this limit, and could snapshot after every write.
     RecordLimit.parseNumber(keys, "snapSizeLimitInKb")
         .map(limit -> limit / 4)
@@ -101,8 +100,8 @@ public final class ZooCfg {
    * Renders only the settings that enter the revision hash, and therefore restart members when they
    * change.
    */
-  static String forRevision(Ensemble ensemble, TlsStage stage, AuthStage auth) {
-    var keys = effectiveSettings(ensemble, stage, auth);
+  static String forRevision(Ensemble ensemble, Security security) {
+    var keys = effectiveSettings(ensemble, security);
     keys.keySet()
         .removeIf(
             key -> DEFAULTS_NOT_IN_REVISION.contains(key) && !ensemble.config().containsKey(key));
@@ -113,14 +112,13 @@ public final class ZooCfg {
     return PropertiesText.render(keys);
   }
 
-  private static SortedMap<String, String> effectiveSettings(
-      Ensemble ensemble, TlsStage stage, AuthStage auth) {
+  private static SortedMap<String, String> effectiveSettings(Ensemble ensemble, Security security) {
     var keys = userSettingsWithDefaults(ensemble);
     keys.keySet().removeIf(SystemProperties::isUnprefixedProperty);
     keys.remove(AdminServerAddress.CONFIG_KEY); // Each pod gets the AdminServer address separately.
     keys.putAll(managedSettings());
-    keys.putAll(TlsConfig.of(ensemble, stage));
-    keys.putAll(AuthConfig.of(ensemble, stage, auth));
+    keys.putAll(TlsConfig.of(ensemble, security));
+    keys.putAll(AuthConfig.of(ensemble, security));
     mergeCommandWhitelist(ensemble, keys);
     return keys;
   }

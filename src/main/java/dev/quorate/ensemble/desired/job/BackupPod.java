@@ -16,7 +16,9 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.TaskJson;
@@ -130,9 +132,10 @@ public final class BackupPod {
   public static Pod logArchiver(
       ObjectMeta metadata,
       Ensemble ensemble,
-      Topology topology,
+      Topology members,
       Parameters parameters,
       JobImage image) {
+    var topology = withCertificatesIfAwaited(members);
     var pod =
         pod(metadata, ensemble, topology, parameters, new Program(image, "follow"))
             .editSpec()
@@ -158,6 +161,14 @@ public final class BackupPod {
         .withContainers(container)
         .endSpec()
         .build();
+  }
+
+  /** A successor would miss the first writes of a single voter that returns with TLS. */
+  private static Topology withCertificatesIfAwaited(Topology topology) {
+    return topology.security().has(Security.Flag.AWAITS_RESTART_FOR_TLS)
+            && !topology.tls().usesTls()
+        ? topology.withTls(TlsStage.ACCEPTING)
+        : topology;
   }
 
   /**
@@ -217,7 +228,7 @@ public final class BackupPod {
       Ensemble ensemble, Topology topology, Parameters parameters, Program program) {
     var mounts = new ArrayList<>(BackupStorageAccess.mounts(parameters.storage()));
     mounts.add(MemberMount.TMP.toVolumeMount());
-    if (topology.tls().servesTls()) {
+    if (topology.tls().usesTls()) {
       mounts.add(TlsTemplate.mount());
     }
     if (AuthTemplate.usesPreviousCredentials(topology)) {
@@ -233,7 +244,7 @@ public final class BackupPod {
 
   private static List<Volume> volumes(Ensemble ensemble, Topology topology) {
     var volumes = new ArrayList<>(List.of(MemberVolumes.emptyDir(MemberMount.TMP)));
-    if (topology.tls().servesTls()) {
+    if (topology.tls().usesTls()) {
       volumes.add(TlsTemplate.volume(ensemble.names(), false));
     }
     if (AuthTemplate.usesPreviousCredentials(topology)) {
@@ -258,9 +269,13 @@ public final class BackupPod {
 
   private static BackupTask task(Ensemble ensemble, Topology topology, Parameters parameters) {
     var settings =
-        new TreeMap<>(BackupObserverConfig.of(ensemble, topology.tls(), TlsTemplate.MOUNT_PATH));
+        new TreeMap<>(
+            BackupObserverConfig.of(ensemble, topology.security(), TlsTemplate.MOUNT_PATH));
     settings.putAll(
         BackupObserverConfig.forPreviousServers(topology.auth(), AuthTemplate.CREDENTIALS_PATH));
+    if (topology.security().has(Security.Flag.AWAITS_RESTART_FOR_TLS) && topology.tls().usesTls()) {
+      settings.put(BackupTask.FOLLOWS_TO_TLS_SETTING, "true");
+    }
     return new BackupTask(
         parameters.name(),
         ensemble.names().qualifiedName(),

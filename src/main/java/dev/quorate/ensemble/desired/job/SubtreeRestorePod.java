@@ -56,7 +56,7 @@ public final class SubtreeRestorePod {
     var mounts = new ArrayList<>(List.of(mount(SUPERUSER)));
     var volumes = new ArrayList<>(JobPod.volumesWithStorage(storage));
     volumes.add(volume(SUPERUSER, ensemble.names().superuserSecret(), ResourceKeys.PASSWORD));
-    boolean hasTls = topology.tls().servesTls();
+    boolean hasTls = topology.clientTls().hasPort();
     if (hasTls) {
       mounts.add(mount(TLS));
       volumes.add(

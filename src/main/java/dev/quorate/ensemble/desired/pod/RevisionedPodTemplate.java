@@ -67,7 +67,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     if (!initContainers.isEmpty()) {
       annotations.put(Labels.INIT_CONTAINERS, String.join(",", initContainers));
     }
-    if (TlsConfig.rejectsPlaintext(ensemble, topology.tls())) {
+    if (TlsConfig.rejectsPlaintext(ensemble, topology.security())) {
       annotations.put(Labels.PLAINTEXT, Labels.REFUSED);
     }
     var template = CanonicalJson.fromTree(tree, PodTemplateSpec.class);

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.TlsConfig;
 import dev.quorate.ensemble.desired.object.PodParts;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
@@ -17,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Extends the members' pod template while TLS is enabled, with the certificate volume and the TLS
- * client port.
+ * Extends the members' pod template while TLS is enabled, with the certificate volume and, for
+ * clients, the TLS port.
  */
 public final class TlsTemplate {
   private static final String VOLUME = "quorate-tls";
@@ -31,24 +32,57 @@ public final class TlsTemplate {
   private TlsTemplate() {}
 
   static PodTemplateSpec applyTo(PodTemplateSpec template, Ensemble ensemble, Topology topology) {
-    if (!topology.tls().servesTls()) {
+    if (!topology.tls().usesTls()) {
       return template;
     }
+    var forClients =
+        switch (topology.clientTls()) {
+          case NONE -> annotate(template, ClientTls.NONE);
+          case OPEN -> withClientPort(template);
+          case CLOSING -> withSessionCount(withClientPort(annotate(template, ClientTls.CLOSING)));
+        };
     return new PodTemplateSpecBuilder(
             TlsConfig.isMetricsTlsOnly(ensemble, topology.tls())
-                ? withEncryptedMetrics(template)
-                : template)
+                ? withEncryptedMetrics(forClients)
+                : forClients)
         .editMetadata()
         .addToAnnotations(Labels.TLS, topology.tls().text())
         .endMetadata()
         .editSpec()
         .editMatchingContainer(ServerContainer::isServer)
-        .addToPorts(ServerContainer.port(ServerPort.TLS_CLIENT))
         .addToEnv(PodParts.envVar("QUORATE_TLS_DIR", MOUNT_PATH))
         .addToVolumeMounts(mount())
         .endContainer()
         .addToVolumes(
             volume(ensemble.names(), topology.security().has(Security.Flag.SERVER_CERTIFICATE)))
+        .endSpec()
+        .build();
+  }
+
+  private static PodTemplateSpec annotate(PodTemplateSpec template, ClientTls clientTls) {
+    return new PodTemplateSpecBuilder(template)
+        .editMetadata()
+        .addToAnnotations(Labels.CLIENT_TLS, clientTls.text())
+        .endMetadata()
+        .build();
+  }
+
+  private static PodTemplateSpec withClientPort(PodTemplateSpec template) {
+    return new PodTemplateSpecBuilder(template)
+        .editSpec()
+        .editMatchingContainer(ServerContainer::isServer)
+        .addToPorts(ServerContainer.port(ServerPort.TLS_CLIENT))
+        .endContainer()
+        .endSpec()
+        .build();
+  }
+
+  private static PodTemplateSpec withSessionCount(PodTemplateSpec template) {
+    return new PodTemplateSpecBuilder(template)
+        .editSpec()
+        .editMatchingContainer(ServerContainer::isServer)
+        .addToEnv(PodParts.envVar("QUORATE_COUNT_TLS_SESSIONS", "true"))
+        .endContainer()
         .endSpec()
         .build();
   }

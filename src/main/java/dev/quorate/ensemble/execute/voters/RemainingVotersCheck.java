@@ -70,7 +70,9 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
       MemberId voter, Action action, ObservedState state, Login.Anonymous login) {
     var pod = state.member(voter).pod().filter(_ -> !state.quorum().external().contains(voter));
     boolean tls =
-        pod.filter(p -> p.has(PodFacts.Flag.REJECTS_PLAINTEXT) || p.tls() == TlsStage.REQUIRED)
+        pod.filter(p ->
+                p.has(PodFacts.Flag.REJECTS_PLAINTEXT)
+                    || (p.tls() == TlsStage.REQUIRED && p.clientTls().hasPort()))
             .isPresent();
     boolean sasl = pod.filter(p -> p.settings().auth().servesSasl()).isPresent();
     int port = tls ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT;

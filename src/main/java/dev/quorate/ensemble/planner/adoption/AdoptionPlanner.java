@@ -41,7 +41,7 @@ public final class AdoptionPlanner {
 
   private static final String POD = "Pod";
   private static final String PVC = "PersistentVolumeClaim";
-  private static final Set<String> KINDS_WITHOUT_OWNER_CHECK = Set.of(POD, PVC);
+  private static final Set<String> KINDS_WITHOUT_OWNER_CHECK = Set.of(POD, PVC, "Secret");
 
   private AdoptionPlanner() {}
 

@@ -67,7 +67,9 @@ public final class BrokenPods {
       return Optional.empty();
     }
     var desired = input.desired().revisions().forMember(id);
-    boolean outdated = desired.isPresent() && !pod.runsRevision(desired.get());
+    boolean outdated =
+        desired.isPresent()
+            && input.desired().revisions().acceptedFor(id.role()).noneMatch(pod::runsRevision);
     return outdated
             && !awaitsContainerRestart(input, pod)
             && !PendingTemplate.protects(input, id)

@@ -79,7 +79,7 @@ public final class ContactPoints {
    * that reject plaintext never coexist with pods without TLS.
    */
   public static List<String> addresses(List<PodFacts> pods) {
-    boolean tls = pods.stream().allMatch(pod -> pod.tls().servesTls());
+    boolean tls = pods.stream().allMatch(pod -> pod.clientTls().hasPort());
     return pods.stream()
         .flatMap(pod -> (tls ? pod.clientAddress() : pod.plaintextAddress()).stream())
         .toList();

@@ -53,11 +53,16 @@ public final class NameConflictCheck {
   }
 
   /**
-   * An adopted ensemble takes over objects without an owner. A StatefulSet is the exception: it
-   * cannot be converted and is replaced instead.
+   * An adopted ensemble takes over objects without an owner. A StatefulSet is an exception: it
+   * cannot be converted and is replaced instead. So are the TLS Secrets, whose content would be
+   * lost.
    */
   private static boolean isAdopted(Ensemble ensemble, LiveObject live) {
-    return ensemble.names().isAdopted() && !live.kind().equals("StatefulSet");
+    var names = ensemble.names();
+    boolean isTlsSecret =
+        live.kind().equals("Secret")
+            && List.of(names.caSecret(), names.tlsSecret()).contains(live.name());
+    return names.isAdopted() && !live.kind().equals("StatefulSet") && !isTlsSecret;
   }
 
   static Optional<Blocker> findConflict(Ensemble ensemble, LiveObject live) {

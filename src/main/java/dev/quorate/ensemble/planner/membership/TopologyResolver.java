@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
+import dev.quorate.ensemble.planner.tls.NextClientTls;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
@@ -10,9 +11,11 @@ import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.health.AccessRulesCheck;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
+import dev.quorate.ensemble.state.health.MemberTlsWait;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.PinnedVersion;
 import dev.quorate.ensemble.state.health.PodReadiness;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JoinQueue;
 import dev.quorate.model.MemberId;
@@ -80,7 +83,6 @@ public final class TopologyResolver {
             ? state.replicas(Role.VOTER)
             : replicas(Role.VOTER, servers, ensemble, state);
     var addresses = VoterAddresses.of(ensemble, state);
-    var tls = NextTlsStage.of(ensemble, state);
     boolean asksIfEmpty = needsEmptyConfirmation(ensemble, state, formationState);
     // A waiting pod could neither confirm that it is empty, nor take part in a bootstrap.
     var joinQueue =
@@ -95,14 +97,7 @@ public final class TopologyResolver {
         formationState.isFormed(),
         maxUnavailable(ensemble, state),
         addresses,
-        new Security(tls, NextAuthStage.of(ensemble, state), Set.of())
-            .with(Security.Flag.SERVER_CERTIFICATE, hasServerCertificate(ensemble, state))
-            .with(Security.Flag.TRUST_STORE, state.tls().clientSecret().requiresTrustStore())
-            .with(Security.Flag.ADMIN_ON_LOOPBACK, AdminAddressDefault.isLoopback(state))
-            .with(Security.Flag.TLS_ONLY_MEMBER, state.hasTlsOnlyMember())
-            .with(
-                Security.Flag.KEEPS_CLIENT_CAS,
-                ensemble.tls().isEmpty() && tls.servesTls() && state.auth().hasClientCas()),
+        security(ensemble, state),
         new Topology.StoredData(
             // A member that bootstraps records no history, and would discard its data at its next
             // start.
@@ -114,6 +109,28 @@ public final class TopologyResolver {
             asksIfEmpty,
             records.with(joinQueue)),
         VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()));
+  }
+
+  private static Security security(Ensemble ensemble, ObservedState state) {
+    var tls = NextTlsStage.of(ensemble, state);
+    var clientTls = tls.usesTls() ? NextClientTls.of(ensemble, state) : ClientTls.NONE;
+    var wait = new MemberTlsWait(ensemble, state);
+    return new Security(tls, clientTls, NextAuthStage.of(ensemble, state), Set.of())
+        .with(
+            Security.Flag.SERVER_CERTIFICATE,
+            clientTls.hasPort() && hasServerCertificate(ensemble, state))
+        .with(Security.Flag.TRUST_STORE, state.tls().clientSecret().requiresTrustStore())
+        .with(Security.Flag.ADMIN_ON_LOOPBACK, AdminAddressDefault.isLoopback(state))
+        .with(Security.Flag.TLS_ONLY_MEMBER, state.hasTlsOnlyMember())
+        .with(
+            Security.Flag.CLIENT_TLS_INCOMPLETE,
+            clientTls.hasPort()
+                && !state.clientTlsStages().stream().allMatch(ClientTls.OPEN::equals))
+        .with(Security.Flag.AWAITS_RESTART_FOR_TLS, wait.awaitsRestart())
+        .with(Security.Flag.SKIPS_TLS_STAGES, wait.skipsStages())
+        .with(
+            Security.Flag.KEEPS_CLIENT_CAS,
+            clientTls == ClientTls.CLOSING && state.auth().hasClientCas());
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Revision;
 import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
@@ -36,7 +37,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         buildPod(
             pod.uid(),
             pod.resourceVersion(),
-            settings(pod.revision(), pod.settings().configMap(), pod.tls()),
+            settings(pod.revision(), pod.settings().configMap(), pod.tls(), pod.clientTls()),
             pod.ip(),
             pod.userRequests(),
             flagsOfHealthy(pod));
@@ -78,16 +79,26 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
     return buildPod(
         "imagined",
         "imagined",
-        settings(revision.map(Revision::parse), configMap, input.topology().tls()),
+        settings(
+            revision.map(Revision::parse),
+            configMap,
+            input.topology().tls(),
+            input.topology().clientTls()),
         member.pod().flatMap(PodFacts::ip),
         PodFacts.UserRequests.NONE,
         Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
   }
 
   private PodFacts.Settings settings(
-      Optional<Revision> revision, Optional<String> configMap, TlsStage tls) {
+      Optional<Revision> revision, Optional<String> configMap, TlsStage tls, ClientTls clientTls) {
     return new PodFacts.Settings(
-        revision, configMap, Optional.empty(), tls, input.topology().auth());
+        revision,
+        configMap,
+        Optional.empty(),
+        tls,
+        clientTls,
+        input.topology().auth(),
+        input.ensemble().requests().restartAt());
   }
 
   private PodFacts buildPod(

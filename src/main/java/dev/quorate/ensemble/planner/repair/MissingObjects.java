@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.model.Reason;
+import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -61,7 +62,7 @@ public record MissingObjects(PlanInput input) {
     var objects =
         Stream.of(
                 desired.inApplyOrder(),
-                input.state().servesTls()
+                input.state().tlsStages().stream().anyMatch(TlsStage::usesTls)
                     ? CertificateSecrets.emptySecrets(input.ensemble())
                     : List.<HasMetadata>of(),
                 AuthSecrets.mounted(input.ensemble(), input.topology()))

@@ -18,6 +18,7 @@ import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.ZooKeeperVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +85,9 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
             id -> !MemberAvailability.servesNoClients(input, input.state().member(id)));
     Comparator<MemberId> leaderLast = Comparator.comparing(input::isLeader);
     Comparator<MemberId> lowestIdFirst = Comparator.naturalOrder();
-    return observersFirst
+    // Observers that skip TLS stages could not connect to the voter until it has done the same.
+    boolean skipsTlsStages = input.topology().security().has(Security.Flag.SKIPS_TLS_STAGES);
+    return (skipsTlsStages ? observersFirst.reversed() : observersFirst)
         .thenComparing(unsyncedFirst)
         .thenComparing(withoutClientsFirst)
         .thenComparing(leaderLast)

@@ -6,12 +6,15 @@ import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -22,10 +25,11 @@ import java.util.stream.Stream;
 
 /**
  * Reports certificate problems that need action by the user. The operator reissues missing or
- * expiring certificates itself, unless the CA keys for the running members are lost: they would not
- * trust a member with a certificate from a new CA.
+ * expiring certificates itself, unless CA keys are lost that applications trust.
  */
 public final class CertificateRule implements PlanningRule {
+  private static final Duration RELOAD_POLL_INTERVAL = Duration.ofSeconds(10);
+
   @Override
   public RuleResult evaluate(PlanInput input) {
     var tlsClients = TlsClientCheck.findBlocker(input.ensemble(), input.state());
@@ -61,7 +65,30 @@ public final class CertificateRule implements PlanningRule {
   public static Optional<DisruptionBlocker> findDisruptionBlocker(
       PlanInput input, RuleResult.Disrupt disruption) {
     return checkSecretsLost(new CertificateState(input))
-        .map(blocker -> new DisruptionBlocker(blocker, Instant.MAX));
+        .map(blocker -> new DisruptionBlocker(blocker, Instant.MAX))
+        .or(() -> checkNewCasLoaded(input));
+  }
+
+  /** After lost CAs were replaced, a new pod cannot connect to members that have the old ones. */
+  private static Optional<DisruptionBlocker> checkNewCasLoaded(PlanInput input) {
+    var tls = input.state().tls();
+    var casCreatedAt = tls.cas().map(CaFacts::createdAt).orElse(Instant.MIN);
+    boolean hasOldCas =
+        input.state().members().values().stream()
+            .filter(member -> tls.outdatedMembers().contains(member.id()))
+            .flatMap(member -> member.pod().stream())
+            .anyMatch(pod -> pod.createdAt().isBefore(casCreatedAt));
+    var certificates = new CertificateState(input);
+    return reportIf(
+            certificates.replacesCasInUse()
+                || (certificates.concernOnlyMembers()
+                    && hasOldCas
+                    && !tls.isReloadOverdue(input.state().now())),
+            Reason.SWITCHING_TLS,
+            "waiting until all members have loaded the new CAs from Secret %s, which can take two minutes"
+                .formatted(input.names().tlsSecret()))
+        .map(blocker ->
+            new DisruptionBlocker(blocker, input.state().now().plus(RELOAD_POLL_INTERVAL)));
   }
 
   private static Optional<Blocker> checkSecretsLost(CertificateState certificates) {
@@ -92,8 +119,12 @@ public final class CertificateRule implements PlanningRule {
 
   private static Optional<Blocker> checkCaUsable(PlanInput input) {
     var tls = input.state().tls();
+    var certificates = new CertificateState(input);
     return tls.memberCertificate()
-        .filter(_ -> input.ensemble().tls().isPresent() && tls.cas().isEmpty())
+        .filter(_ -> tls.cas().isEmpty())
+        .filter(_ ->
+            input.ensemble().tls().isPresent()
+                || (certificates.areNeeded() && !certificates.shouldIssue()))
         .map(member -> Stream.concat(Stream.of(member), tls.serverCertificate().stream()))
         .flatMap(all -> all.map(CertificateFacts::expiresAt).min(Comparator.naturalOrder()))
         .map(expiry ->
@@ -105,12 +136,15 @@ public final class CertificateRule implements PlanningRule {
 
   private static String describeUnusableCa(PlanInput input) {
     var secret = input.names().caSecret();
-    return "the CA Secret %s %s; restore it from a backup that is newer than the last CA rotation"
+    return "the CA Secret %s %s; %s"
         .formatted(
             secret,
             input.state().findObject("Secret", secret).isEmpty()
                 ? "is missing"
-                : "is unreadable or does not have the CAs that are in use");
+                : "is unreadable or does not have the CAs that are in use",
+            new CertificateState(input).concernOnlyMembers()
+                ? "delete it, and the operator creates new CAs"
+                : "restore it from a backup that is newer than the last CA rotation");
   }
 
   private static boolean cannotBeIssued(CertificateState certificates) {
@@ -304,11 +338,12 @@ public final class CertificateRule implements PlanningRule {
         state.tls().isReloadOverdue(state.now()),
         Reason.CERTIFICATE_NOT_TAKEN,
         ("the certificates were updated at %s, but %s have not loaded them from Secret %s;"
-                + " check the kubelet on their nodes, or restart these members")
+                + " check the kubelet on their nodes, and that no NetworkPolicy keeps the operator from their port %d, or restart these members")
             .formatted(
                 state.tls().writtenAt(),
                 String.join(", ", pods),
-                certificates.names().tlsSecret()));
+                certificates.names().tlsSecret(),
+                ServerLine.ELECTION_PORT));
   }
 
   private static Optional<Blocker> reportIf(boolean applies, Reason reason, String message) {

@@ -4,18 +4,16 @@ import dev.quorate.ensemble.desired.CertManagerCertificate;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.plan.ExternalCertificateCheck;
 import dev.quorate.ensemble.plan.PlanInput;
-import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.CertificateSwitchSchedule;
 import dev.quorate.ensemble.state.ExternalCertificate;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.TlsSettings;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,22 +31,39 @@ public record CertificateState(PlanInput input) {
     if (!areNeeded()) {
       return false;
     }
-    var resourceNames = names();
-    boolean complete =
-        areCurrent()
-            && secretExists(resourceNames.clientTlsSecret())
-            && tls().clientSecret().isCurrent();
+    if (!secretExists(names().caSecret())) {
+      return mayCreateCas();
+    }
+    boolean isClientSecretCurrent =
+        ensemble().tls().isEmpty()
+            || (secretExists(names().clientTlsSecret()) && tls().clientSecret().isCurrent());
+    return !(areCurrent() && isClientSecretCurrent) && maySign();
+  }
+
+  /** Applications would not trust new CAs. Members do, as soon as they have loaded them. */
+  private boolean mayCreateCas() {
     boolean anySigned =
-        secretExists(resourceNames.tlsSecret()) || secretExists(resourceNames.clientTlsSecret());
-    return !complete && (maySign() || (!anySigned && !areInUse()));
+        secretExists(names().tlsSecret()) || secretExists(names().clientTlsSecret());
+    return concernOnlyMembers()
+        || (!anySigned && input.state().pods().noneMatch(pod -> pod.clientTls().hasPort()));
+  }
+
+  /** Whether this plan gives running members CAs that they do not trust yet. */
+  boolean replacesCasInUse() {
+    return !secretExists(names().caSecret())
+        && shouldIssue()
+        && input.state().pods().anyMatch(pod -> pod.tls().usesTls());
+  }
+
+  boolean concernOnlyMembers() {
+    return ensemble().tls().isEmpty() && !input.state().servesTlsClients();
   }
 
   /**
    * An attempt with unusable CAs would fail, and abort the plan although members can still start.
    */
   private boolean maySign() {
-    return secretExists(names().caSecret())
-        && (tls().cas().isPresent() || tls().memberCertificate().isEmpty());
+    return tls().cas().isPresent() || tls().memberCertificate().isEmpty();
   }
 
   /**
@@ -58,15 +73,18 @@ public record CertificateState(PlanInput input) {
    */
   public boolean isCaRotationStepDue() {
     boolean isFirstStep = tls().cas().stream().anyMatch(cas -> cas.step() == RotationStep.SETTLED);
-    var dueAt = ensemble().tls().flatMap(tls()::nextCaRotationStepTime).orElse(Instant.MAX);
-    return (isFirstStep || tls().outdatedMembers().isEmpty())
+    var dueAt = tls().nextCaRotationStepTime(ensemble()).orElse(Instant.MAX);
+    return (ensemble().tls().isPresent() || (areNeeded() && concernOnlyMembers()))
+        && (isFirstStep || tls().outdatedMembers().isEmpty())
         && input.state().isFullyHealthy()
         && areCurrent()
         && !dueAt.isAfter(now());
   }
 
-  boolean areNeeded() {
-    return input.topology().tls().servesTls();
+  /** Whether pods mount the members' Secret, or soon will. */
+  public boolean areNeeded() {
+    return input.topology().tls().usesTls()
+        || input.topology().security().has(Security.Flag.AWAITS_RESTART_FOR_TLS);
   }
 
   boolean areCurrent() {
@@ -78,6 +96,8 @@ public record CertificateState(PlanInput input) {
                 .dnsNames()
                 .equals(CertificateHostNames.forMembers(ensemble(), member.dnsNames())))
         .filter(this::isSignedByCurrentCa)
+        .filter(member ->
+            tls().cas().stream().allMatch(cas -> cas.hasIntendedLifetime(member, ensemble())))
         .filter(this::isServerCurrent)
         .isPresent();
   }
@@ -131,7 +151,7 @@ public record CertificateState(PlanInput input) {
 
   /** Returns the time from which the provided certificate is served to clients. */
   Instant activationTime(ExternalCertificate.Usable offered) {
-    return schedule(offered).switchTime(offered.trust(), ensemble().tls().orElseThrow(), now());
+    return schedule(offered).switchTime(offered.trust(), ensemble().requests(), now());
   }
 
   CertificateSwitchSchedule schedule(ExternalCertificate.Usable offered) {
@@ -139,7 +159,10 @@ public record CertificateState(PlanInput input) {
         tls().clientFacingCertificate().orElse(offered.certificate()),
         offered.certificate(),
         names().clientService(),
-        tls().cas().map(CaFacts::createdAt).orElse(Instant.MIN));
+        tls()
+            .cas()
+            .map(cas -> cas.isForMembersOnly() ? now() : cas.createdAt())
+            .orElse(Instant.MIN));
   }
 
   ResourceNames names() {
@@ -189,10 +212,6 @@ public record CertificateState(PlanInput input) {
 
   boolean secretExists(String secret) {
     return input.state().findObject("Secret", secret).isPresent();
-  }
-
-  private boolean areInUse() {
-    return input.state().pods().map(PodFacts::tls).anyMatch(TlsStage::servesTls);
   }
 
   TlsFacts tls() {

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.planner.tls;
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.health.MemberTlsWait;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.TlsStage;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Determines the {@link TlsStage} of new pods while TLS is being enabled or disabled. A TLS stage
@@ -28,18 +27,30 @@ public final class NextTlsStage {
   private NextTlsStage() {}
 
   public static TlsStage of(Ensemble ensemble, ObservedState state) {
+    var wait = new MemberTlsWait(ensemble, state);
+    var singleVoter = wait.stageOfSingleVoter();
     var currentStages =
-        Stream.concat(
-                state.pods().filter(pod -> !pod.isInTerminalPhase()).map(PodFacts::tls),
-                state.templateTlsStages())
+        state.tlsStages().stream()
+            .filter(stage -> singleVoter.stream().allMatch(stage::isCompatibleWith))
             .toList();
+    boolean usesPreviousCa = state.authStages().stream().anyMatch(AuthStage::trustsPreviousCa);
+    var kept = wait.findStageToKeep().filter(_ -> !usesPreviousCa);
+    if (kept.isPresent()) {
+      return kept.get();
+    }
     if (currentStages.isEmpty()) {
       return ensemble.tlsStage();
     }
-    boolean usesPreviousCa = state.authStages().stream().anyMatch(AuthStage::trustsPreviousCa);
-    var target = usesPreviousCa ? TlsStage.REQUIRED : ensemble.tlsStage();
+    var target = usesPreviousCa ? TlsStage.REQUIRED : targetStage(ensemble, state);
     return stageBesidePreviousServers(ensemble, state, target, usesPreviousCa)
         .orElseGet(() -> next(target, currentStages, ensemble, state));
+  }
+
+  /** Members need certificates as long as clients may use TLS. */
+  private static TlsStage targetStage(Ensemble ensemble, ObservedState state) {
+    return ensemble.tlsStage() == TlsStage.PLAIN && NextClientTls.of(ensemble, state).hasPort()
+        ? TlsStage.ACCEPTING
+        : ensemble.tlsStage();
   }
 
   /**
@@ -64,9 +75,10 @@ public final class NextTlsStage {
     var current = currentStages.getFirst();
     boolean isUniform = currentStages.stream().allMatch(current::equals);
     boolean mustWait =
-        target.compareTo(current) > 0
-            ? !state.isFullyHealthy()
-            : isAnyMemberStarting(state) || TlsClientCheck.findBlocker(ensemble, state).isPresent();
+        TlsClientCheck.findBlocker(ensemble, state).isPresent()
+            || (target.compareTo(current) > 0
+                ? !state.isFullyHealthy()
+                : isAnyMemberStarting(state));
     return isUniform && (mustWait || isOtherChangeInProgress(ensemble, state))
         ? current
         : stepTowards(target, currentStages);
@@ -102,7 +114,7 @@ public final class NextTlsStage {
    * Recreating a pod while it starts would extend its downtime. A pod that cannot start or cannot
    * be created does not count, so that it can be rolled back.
    */
-  private static boolean isAnyMemberStarting(ObservedState state) {
+  static boolean isAnyMemberStarting(ObservedState state) {
     var since = state.now().minus(MAX_POD_START_TIME);
     return state
         .expectedMembers()

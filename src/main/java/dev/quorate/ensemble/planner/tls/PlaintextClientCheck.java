@@ -26,11 +26,11 @@ public final class PlaintextClientCheck {
   public static Optional<Blocker> findBlocker(PlanInput input, MemberId next) {
     boolean disablesPlaintext =
         input.ensemble().tls().filter(TlsSettings::forceRejectPlaintext).isEmpty()
-            && TlsConfig.rejectsPlaintext(input.ensemble(), input.topology().tls())
+            && TlsConfig.rejectsPlaintext(input.ensemble(), input.topology().security())
             && input
                 .pod(next)
                 .filter(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
-                .filter(pod -> pod.tls().servesTls())
+                .filter(pod -> pod.clientTls().hasPort())
                 .isPresent();
     return disablesPlaintext ? checkSessions(input) : Optional.empty();
   }

@@ -4,19 +4,20 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.ClientTls;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
-import dev.quorate.model.TlsStage;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps members at the stage Accepting while clients use TLS, after {@code spec.tls} was removed.
- * At that stage, every client can switch to plaintext. A member that does not serve also holds the
- * stage, because its clients are about to reconnect.
+ * Keeps members at {@link ClientTls#CLOSING} while clients use TLS, after {@code spec.tls} was
+ * removed. A member that does not serve also holds that stage, because its clients are about to
+ * reconnect.
  */
 final class TlsClientCheck {
   private TlsClientCheck() {}
@@ -24,8 +25,7 @@ final class TlsClientCheck {
   static Optional<Blocker> findBlocker(Ensemble ensemble, ObservedState state) {
     if (ensemble.tls().isPresent()
         || ensemble.auth().forceSaslChange()
-        || !state.pods().allMatch(pod -> pod.tls() == TlsStage.ACCEPTING)
-        || !state.templateTlsStages().allMatch(TlsStage.ACCEPTING::equals)) {
+        || !Set.copyOf(state.clientTlsStages()).equals(Set.of(ClientTls.CLOSING))) {
       return Optional.empty();
     }
     var names = ensemble.names();

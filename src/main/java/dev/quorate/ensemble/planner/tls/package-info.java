@@ -5,6 +5,7 @@
  * <ul>
  *   <li>{@link NextTlsStage}: the protocols that members use after their next restart (decision
  *       35).
+ *   <li>{@link NextClientTls}: whether they then accept TLS from clients.
  *   <li>{@link CertificateState}: which certificate is served to clients, and when it is replaced.
  *   <li>{@link CertificateState#isCaRotationStepDue}: the steps of a CA rotation (decision 36).
  * </ul>

@@ -6,11 +6,9 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.AccessRulesStage;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,7 +49,7 @@ public record AccessRulesCheck(Ensemble ensemble, ObservedState state) {
 
   /** This includes a migration, which can be rolled back until its last source server has left. */
   private Optional<String> findExternalServers() {
-    if (servers().stream().allMatch(names()::isManagedInAnyDomain)) {
+    if (state.knownServers().stream().allMatch(names()::isManagedInAnyDomain)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -82,7 +80,7 @@ public record AccessRulesCheck(Ensemble ensemble, ObservedState state) {
 
   /** Explains that the only voter needs a restart, which the operator leaves to the user. */
   public Optional<String> findOutdatedSingleVoter() {
-    var voters = ServerLine.voterIds(servers());
+    var voters = ServerLine.voterIds(state.knownServers());
     if (voters.size() != 1 || !state.member(voters.getFirst()).lacksAccessRules()) {
       return Optional.empty();
     }
@@ -113,7 +111,8 @@ public record AccessRulesCheck(Ensemble ensemble, ObservedState state) {
 
   private boolean haveAllConfirmed() {
     return state.quorum().isAvailable()
-        && servers().stream().allMatch(server -> reports(state.member(server.id()), true));
+        && state.knownServers().stream()
+            .allMatch(server -> reports(state.member(server.id()), true));
   }
 
   private static boolean reports(ObservedMember member, boolean enforces) {
@@ -121,15 +120,6 @@ public record AccessRulesCheck(Ensemble ensemble, ObservedState state) {
         .serving()
         .filter(server -> server.enforcesAccessRules().equals(Probed.known(enforces)))
         .isPresent();
-  }
-
-  private List<ServerLine> servers() {
-    return state
-        .quorum()
-        .config()
-        .ifKnown()
-        .map(QuorumConfig::servers)
-        .orElseGet(state::recordedServers);
   }
 
   private ResourceNames names() {

@@ -23,7 +23,9 @@ public record RevisionChange(Role role, RevisionInputs running, RevisionInputs d
   public static Optional<RevisionChange> of(ObservedMember member, Revisions revisions) {
     var running = member.pod().flatMap(PodFacts::templateRevision);
     var desired = revisions.forMember(member.id());
-    if (running.equals(desired)) {
+    if (running
+        .filter(hash -> revisions.acceptedFor(member.id().role()).anyMatch(hash::equals))
+        .isPresent()) {
       return Optional.empty();
     }
     var from = running.map(revisions.inputs()::get);
@@ -44,6 +46,9 @@ public record RevisionChange(Role role, RevisionInputs running, RevisionInputs d
       causes.add(describeRequest());
     }
     removeConsequences(changed);
+    if (!running.usesTls() || !desired.usesTls()) {
+      changed.remove(RevisionInputs.CLIENT_TLS);
+    }
     if (!changed.isEmpty()) {
       causes.add(list(changed) + " changed");
     }
@@ -92,7 +97,8 @@ public record RevisionChange(Role role, RevisionInputs running, RevisionInputs d
       case RevisionInputs.IMAGE, RevisionInputs.HEAP -> name + " (or its default)";
       case "spec.config.preAllocSize", "spec.config.snapSizeLimitInKb" ->
           name + " (or its default for the volume size)";
-      case RevisionInputs.TLS_STAGE -> "the TLS stage (spec.tls)";
+      case RevisionInputs.TLS_STAGE -> "the TLS stage between members";
+      case RevisionInputs.CLIENT_TLS -> "TLS for clients (spec.tls)";
       case RevisionInputs.SASL_STAGE -> "the SASL stage (spec.sasl.clients)";
       case RevisionInputs.SERVER_CERTIFICATE -> "the certificate that clients see";
       case RevisionInputs.OPERATOR_DEFAULTS ->

@@ -9,6 +9,7 @@ import dev.quorate.model.RecordLimit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Warns about keys of {@code spec.config} that are accepted but do not have the intended effect.
@@ -53,7 +54,8 @@ public final class ConfigEffectRules {
           if (config.containsKey(key) && !value.equals(config.get(key))) {
             report.warn(
                 ConfigKeyRules.fieldPath(key),
-                "has no effect, because spec.tls sets it to %s; remove the key".formatted(value));
+                "has no effect, because %s sets it to %s; remove the key"
+                    .formatted(input.spec().tls() == null ? "spec.memberTls" : "spec.tls", value));
           }
         });
     if (config.containsKey("syncEnabled") && config.containsKey("observer.syncEnabled")) {
@@ -112,7 +114,14 @@ public final class ConfigEffectRules {
   }
 
   private static Map<String, String> setByTls(ValidationInput input) {
-    return input.spec().tls() == null ? Map.of() : input.validationTables().configKeys().setByTls();
+    var values = new TreeMap<>(input.validationTables().configKeys().setByTls());
+    if (input.spec().tls() == null) {
+      // The other keys concern clients.
+      values
+          .keySet()
+          .removeIf(key -> !input.spec().memberTls() || !key.endsWith(".closeSocketAsync"));
+    }
+    return values;
   }
 
   public static void checkSupportedByVersion(ValidationInput input, ValidationReport report) {

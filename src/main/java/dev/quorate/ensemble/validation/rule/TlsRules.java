@@ -49,6 +49,15 @@ public final class TlsRules {
     }
   }
 
+  public static void checkMemberTlsEnabled(ValidationInput input, ValidationReport report) {
+    if (input.spec().tls() != null && !input.spec().memberTls()) {
+      report.reject(
+          "spec.memberTls",
+          "cannot be false while spec.tls is set, because clients' data would travel in plaintext between members",
+          "remove one of the two");
+    }
+  }
+
   /** An older server would serve the metrics in plaintext. */
   public static void checkMetricsTlsSupported(ValidationInput input, ValidationReport report) {
     var tls = input.spec().tls();

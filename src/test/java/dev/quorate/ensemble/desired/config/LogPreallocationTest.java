@@ -2,8 +2,7 @@ package dev.quorate.ensemble.desired.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +25,8 @@ class LogPreallocationTest {
         (snapshotLimit == null ? builder : builder.config("snapSizeLimitInKb", snapshotLimit))
             .build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN, AuthStage.NONE).lines())
-        .contains("preAllocSize=" + effective);
-    assertThat(ZooCfg.forRevision(ensemble, TlsStage.PLAIN, AuthStage.NONE).lines())
+    assertThat(ZooCfg.of(ensemble, Security.NONE).lines()).contains("preAllocSize=" + effective);
+    assertThat(ZooCfg.forRevision(ensemble, Security.NONE).lines())
         .contains("preAllocSize=" + requested);
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired.config;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.TlsStage;
+import dev.quorate.testing.Topologies;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -21,7 +22,7 @@ public final class RenderedSettings {
             .orElse(AuthStage.Sasl.OFF);
     var auth =
         new AuthStage(sasl, "", AuthStage.PreviousCertificate.NONE, AuthStage.PreviousLogin.NONE);
-    return ZooCfg.of(ensemble, tls, auth)
+    return ZooCfg.of(ensemble, Topologies.security(tls, auth))
         .lines()
         .map(line -> line.split("=", 2))
         .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));

@@ -7,7 +7,9 @@ import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import java.util.TreeSet;
@@ -60,8 +62,8 @@ class ZooCfgTest {
         .filter(key -> !key.equals(WHITELIST_KEY))
         .forEach(key -> ensemble.config(key, "the user's"));
 
-    assertThat(ZooCfg.of(ensemble.build(), TlsStage.PLAIN, AuthStage.NONE))
-        .isEqualTo(ZooCfg.of(Ensembles.three(), TlsStage.PLAIN, AuthStage.NONE));
+    assertThat(ZooCfg.of(ensemble.build(), Security.NONE))
+        .isEqualTo(ZooCfg.of(Ensembles.three(), Security.NONE));
   }
 
   @Test
@@ -102,9 +104,10 @@ class ZooCfgTest {
       String version, String key, boolean inRevision) {
     var ensemble = Ensembles.of(3).tls(true).version(version).build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.REQUIRED, AuthStage.NONE)).contains(key + "=false");
-    assertThat(ZooCfg.forRevision(ensemble, TlsStage.REQUIRED, AuthStage.NONE).contains(key))
-        .isEqualTo(inRevision);
+    var security = Topologies.formed(ensemble).security();
+
+    assertThat(ZooCfg.of(ensemble, security)).contains(key + "=false");
+    assertThat(ZooCfg.forRevision(ensemble, security).contains(key)).isEqualTo(inRevision);
   }
 
   @ParameterizedTest
@@ -118,16 +121,13 @@ class ZooCfgTest {
   @ValueSource(strings = {"4Gi", "1Ti"})
   void largeVolumeKeepsTheZooKeeperDefaults(String size) {
     assertThat(
-            ZooCfg.of(
-                Ensembles.of(3).storage(Ensembles.persistent(size)).build(),
-                TlsStage.PLAIN,
-                AuthStage.NONE))
+            ZooCfg.of(Ensembles.of(3).storage(Ensembles.persistent(size)).build(), Security.NONE))
         .doesNotContain("preAllocSize", "snapSizeLimitInKb");
   }
 
   @Test
   void zooCfgOmitsTheKeysThatTheStartScriptAdds() {
-    assertThat(ZooCfg.of(Ensembles.three(), TlsStage.PLAIN, AuthStage.NONE))
+    assertThat(ZooCfg.of(Ensembles.three(), Security.NONE))
         .doesNotContain(
             "dataDir",
             "dataLogDir",
@@ -152,8 +152,7 @@ class ZooCfgTest {
   void unprefixedPropertyIsPassedOnTheCommandLine() {
     var ensemble = Ensembles.of(3).config("jute.maxbuffer", "4194304").build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN, AuthStage.NONE))
-        .doesNotContain("jute.maxbuffer=");
+    assertThat(ZooCfg.of(ensemble, Security.NONE)).doesNotContain("jute.maxbuffer=");
     assertThat(JvmFlags.of(ensemble)).contains("-Djute.maxbuffer=4194304");
   }
 
@@ -162,22 +161,22 @@ class ZooCfgTest {
   void extraRecordSizeIsSetWithoutChangingTheRevision(String request, String extra) {
     var ensemble = Ensembles.of(3).config("jute.maxbuffer", request).build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN, AuthStage.NONE).lines())
+    assertThat(ZooCfg.of(ensemble, Security.NONE).lines())
         .contains("jute.maxbuffer.extrasize=" + extra);
-    assertThat(ZooCfg.forRevision(ensemble, TlsStage.PLAIN, AuthStage.NONE))
-        .doesNotContain("extrasize");
+    assertThat(ZooCfg.forRevision(ensemble, Security.NONE)).doesNotContain("extrasize");
   }
 
   @Test
   void validationKnowsEveryAcceptedKeyThatTlsOverrides() {
     var keys = ValidationTables.fromClasspath().configKeys();
-    var set = TlsConfig.of(Ensembles.three(), TlsStage.REQUIRED);
+    var set =
+        TlsConfig.of(Ensembles.three(), Topologies.security(TlsStage.REQUIRED, AuthStage.NONE));
     set.keySet().retainAll(keys.knownKeys());
 
     assertThat(keys.setByTls()).isEqualTo(set);
   }
 
   private static String[] lines(Ensembles ensemble) {
-    return ZooCfg.of(ensemble.build(), TlsStage.PLAIN, AuthStage.NONE).split("\n");
+    return ZooCfg.of(ensemble.build(), Security.NONE).split("\n");
   }
 }

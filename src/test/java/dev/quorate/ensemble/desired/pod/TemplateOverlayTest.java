@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.DesiredResourcesCase;
 import dev.quorate.ensemble.desired.config.ConfigFiles;
-import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.Container;
@@ -132,7 +131,7 @@ class TemplateOverlayTest {
     return RevisionedPodTemplate.of(
             ensemble,
             Role.VOTER,
-            ConfigFiles.of(ensemble, TlsStage.PLAIN, AuthStage.NONE, DesiredResourcesCase.SCRIPTS),
+            ConfigFiles.of(ensemble, Security.NONE, DesiredResourcesCase.SCRIPTS),
             Topologies.formed(ensemble))
         .template();
   }

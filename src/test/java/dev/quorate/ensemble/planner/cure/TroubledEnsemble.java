@@ -22,9 +22,11 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RecordKeys;
 import dev.quorate.model.Role;
+import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
+import dev.quorate.testing.TlsSecrets;
 import dev.quorate.testing.Topologies;
 import dev.quorate.testing.VolumeStateBuilder;
 import dev.quorate.testing.Yaml;
@@ -172,7 +174,9 @@ final class TroubledEnsemble {
     assertThat(nextSteps()).containsExactly("stop zk");
     edit("{stopped: false}");
     var stopped =
-        ObservedStates.healthy(incident.voters()).template(Role.VOTER, template).replicas(0);
+        TlsSecrets.addTo(ObservedStates.healthy(incident.voters()), desired)
+            .template(Role.VOTER, template)
+            .replicas(0);
     ids().forEach(stopped::podMissing);
     assertThat(applied(planner.plan(desired, stopped.build()), StatefulSet.class))
         .as("the StatefulSet creates all pods with the change")
@@ -214,7 +218,10 @@ final class TroubledEnsemble {
   }
 
   private ObservedState state() {
-    var states = ObservedStates.healthy(incident.voters()).template(Role.VOTER, template);
+    var states =
+        TlsSecrets.addTo(ObservedStates.healthy(incident.voters()), desired)
+            .tls(TlsStage.REQUIRED, template.clientTls())
+            .template(Role.VOTER, template);
     ids()
         .forEach(id -> {
           var ensemble = restarted.contains(id) ? desired : original;

@@ -1,0 +1,4 @@
+formed: true
+maxUnavailable: 1
+tls: REQUIRED
+adminOnLoopback: true
