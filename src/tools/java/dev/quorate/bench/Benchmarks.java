@@ -23,6 +23,7 @@ public final class Benchmarks {
               Map.entry("headline", () -> new HeadlineBench()::measureOnOneNode),
               Map.entry("node-loss", () -> new HeadlineBench()::measureNodeLoss),
               Map.entry("heap", HeapPerZnodeBench::new),
+              Map.entry("member-tls", MemberTlsBench::new),
               Map.entry("rest", IdleOperatorBench::new),
               Map.entry("server-start", ServerStartBench::new),
               Map.entry("snapshot-sync", () -> SyncGuardBench::measureSetting),
