@@ -68,6 +68,19 @@ final class EnsembleOnCluster {
     awaitReadyWithObservers(0);
   }
 
+  /** Waits for up to three rolling restarts, which take longer than one ordinary wait. */
+  void awaitEncrypted() {
+    cluster.kubectlIn(
+        namespace, "wait", "--for=condition=Encrypted", "--timeout=10m", "zkc/" + name);
+    awaitReady();
+  }
+
+  /** Keeps the end of a migration from restarting members. */
+  void turnMemberTlsOff() {
+    patchSpec("{\"memberTls\":false}");
+    awaitReady();
+  }
+
   void awaitReadyWithObservers(int observers) {
     cluster.await(name + " is Ready", namespace, () -> isReady(observers));
   }

@@ -201,6 +201,7 @@ class FluxE2E extends GitOpsTestBase {
     assertThat(start.exitCode()).as(start.err()).isZero();
     var identities = uidsOfStatefulSetAndServices(name);
     var pods = ensemble.podFingerprints();
+    ensemble.turnMemberTlsOff();
 
     var finish = cli.run("adopt", "finish", name, "-n", NAMESPACE);
     assertThat(finish.out()).as(finish.err()).contains("from Helm's record", "Never resume");

@@ -120,6 +120,10 @@ class MigrationE2E {
       source.awaitAllPodsReplaced(before);
       zk.awaitReady();
       migration.finishMeasurement("an ordinary roll");
+
+      assertThat(zk.condition("Encrypted")).isEqualTo("False SwitchingTls");
+      assertThat(migration.adopt("finish zk")).contains("switch to TLS");
+      zk.awaitEncrypted();
       migration.assertGuaranteesKept();
     }
   }
@@ -233,11 +237,9 @@ class MigrationE2E {
       migration.zk().awaitReady();
 
       assertThat(migration.finishMeasurement("cutover")).as("elections").isLessThanOrEqualTo(2);
-      var members = migration.zk().podFingerprints();
       source.kubectl("delete", "pods", "-l", "machine=old");
       migration.adopt("finish zk");
-      migration.zk().awaitReady();
-      assertThat(migration.zk().podFingerprints()).isEqualTo(members);
+      migration.zk().awaitEncrypted();
       cluster.await("no old pod", source.namespace(), () -> source.pods().isEmpty());
       migration.assertGuaranteesKept();
     }

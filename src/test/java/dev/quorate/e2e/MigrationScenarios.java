@@ -103,6 +103,7 @@ record MigrationScenarios(MigrationFixture migration) {
     migration.runScript(
         "for r in $(%s); do %s get manifest $r -n %s; done >old.yaml"
             .formatted(releases, HELM, source.namespace()));
+    migration.zk().turnMemberTlsOff();
     var members = migration.zk().podFingerprints();
     var identities = source.pvcAndServiceUids();
     String output = migration.adopt("finish " + migration.target());

@@ -140,18 +140,12 @@ class UpgradeE2E {
                 NAMESPACE,
                 () -> deletions.othersReady().size() >= restarts);
       }
-      awaitEncrypted(env);
+      env.zk().awaitEncrypted();
       zk.awaitReconciliation();
       assertThat(deletions.othersReady())
           .as("other ready pods at each deletion")
           .isEqualTo(Collections.nCopies(times * MEMBERS, MEMBERS - 1L));
     }
-  }
-
-  private static void awaitEncrypted(TestEnvironment env) {
-    env.cluster()
-        .kubectlIn(NAMESPACE, "wait", "--for=condition=Encrypted", "--timeout=10m", "zkc/zk");
-    env.zk().awaitReady();
   }
 
   /** An operator that saw the old CRDs would turn TLS between the members on again. */
@@ -291,7 +285,7 @@ class UpgradeE2E {
       try (var _ = ClientLoad.start(env.zk()::addresses)) {
         env.operator().upgrade(CURRENT_MANIFEST);
         cluster.kubectlIn(NAMESPACE, "wait", "--for=delete", "--timeout=5m", "pod/log-log");
-        awaitEncrypted(env);
+        env.zk().awaitEncrypted();
         cluster.await(
             NAMESPACE, () -> assertThat(logOfOnlyLogPod(env)).contains("restorable times"));
       }

@@ -63,10 +63,15 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
               "Nothing was changed, because the ensemble is not ready: %s. First complete: %s"
                   .formatted(work, takeover.command(takeover.isMigration() ? "cutover" : "start")));
         });
+    var spec = takeover.resource().require().getSpec();
     if (takeover.isMigration()) {
       finishMigration(deleteOldVolumes);
     } else {
       finishAdoption();
+    }
+    if (spec.tls() == null && !Boolean.FALSE.equals(spec.memberTls())) {
+      steps.say(
+          "Next, the members switch to TLS with each other, in three rolling restarts. A single voter waits for its next restart.");
     }
     steps.conclude(
         "The migration is finished. Keep the ZookeeperCluster with your manifests: "

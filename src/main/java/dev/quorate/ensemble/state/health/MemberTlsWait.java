@@ -104,7 +104,7 @@ public record MemberTlsWait(Ensemble ensemble, ObservedState state) {
   private Optional<String> findOtherServers() {
     if (names().origin().migration().isPresent()) {
       return Optional.of(
-          "members switch to TLS after the migration, when you remove spec.migrateFrom");
+          "members switch to TLS after the migration; to end it, run " + finishCommand());
     }
     if (!state.knownServers().stream().allMatch(names()::isManagedInAnyDomain)) {
       return Optional.of(
@@ -114,11 +114,16 @@ public record MemberTlsWait(Ensemble ensemble, ObservedState state) {
         names().isAdopted()
             && (state.findObject("Secret", names().rollbackSecret()).isPresent()
                 || state.pods().anyMatch(pod -> pod.revision().isEmpty()));
-    return Optional.of(
+    return canRollBack
+        ? Optional.of(
             "members switch to TLS when the adoption can no longer be rolled back; to end it, run "
-                + ShellLine.format(
-                    "kubectl zk adopt finish %s -n %s", names().cluster(), names().namespace()))
-        .filter(_ -> canRollBack);
+                + finishCommand())
+        : Optional.empty();
+  }
+
+  private String finishCommand() {
+    return ShellLine.format(
+        "kubectl zk adopt finish %s -n %s", names().cluster(), names().namespace());
   }
 
   /** A new ensemble does not wait in plaintext. It reports the conflict instead of starting. */
