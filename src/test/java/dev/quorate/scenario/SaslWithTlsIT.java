@@ -179,6 +179,7 @@ class SaslWithTlsIT {
         assertThat(cluster.liveMembers("zk").listPods())
             .anyMatch(
                 pod -> ClientTls.of(pod.getMetadata().getAnnotations()) == ClientTls.CLOSING));
+    cluster.liveMembers("zk").awaitLeader();
     cluster.await(() -> assertThat(blockers(cluster)).contains("disabling TLS would disconnect"));
   }
 
