@@ -450,7 +450,7 @@ spec:
         required:
         - spec
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -855,7 +855,7 @@ spec:
         - spec
         description: "One backup of all data of a ZooKeeper ensemble, verified by reading it back with ZooKeeper's own code. This version has the same fields as v1beta1; see that version for their descriptions."
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -885,3 +885,4 @@ spec:
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
       priority: 1
+    deprecated: true

@@ -2510,7 +2510,7 @@ spec:
         required:
         - spec
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
       scale:
@@ -4727,7 +4727,7 @@ spec:
         - spec
         description: "An Apache ZooKeeper ensemble that the Quorate operator manages. This version has the same fields as v1beta1; see that version for their descriptions."
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
       scale:
@@ -4766,3 +4766,4 @@ spec:
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
       priority: 1
+    deprecated: true

@@ -136,7 +136,7 @@ spec:
         required:
         - spec
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -260,7 +260,7 @@ spec:
         - spec
         description: "A user with which an application authenticates to a ZooKeeper ensemble. The operator writes the credentials to a Secret. This version has the same fields as v1beta1; see that version for their descriptions."
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -290,3 +290,4 @@ spec:
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
       priority: 1
+    deprecated: true

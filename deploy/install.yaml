@@ -588,7 +588,7 @@ spec:
             used as a label value; choose a shorter name'
           rule: self.metadata.name.size()<=63
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
   - additionalPrinterColumns:
@@ -618,6 +618,7 @@ spec:
       name: Message
       priority: 1
       type: string
+    deprecated: true
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -1018,7 +1019,7 @@ spec:
             used as a label value; choose a shorter name'
           rule: self.metadata.name.size()<=63
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
 ---
@@ -1677,7 +1678,7 @@ spec:
             names start with it; choose a shorter name'
           rule: self.metadata.name.size()<=50
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
   - additionalPrinterColumns:
@@ -1707,6 +1708,7 @@ spec:
       name: Message
       priority: 1
       type: string
+    deprecated: true
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2160,7 +2162,7 @@ spec:
             names start with it; choose a shorter name'
           rule: self.metadata.name.size()<=50
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
 ---
@@ -5178,7 +5180,7 @@ spec:
           rule: '!(self.?spec.?tls.?certificate.?secretName.orValue('''')in[self.metadata.name+''-ca'',self.metadata.name+''-tls'',self.metadata.name+''-client-tls''])||self.spec.tls.certificate.secretName
             in[?oldSelf.?spec.?tls.?certificate.?secretName]'
     served: true
-    storage: false
+    storage: true
     subresources:
       scale:
         labelSelectorPath: .status.selector
@@ -5217,6 +5219,7 @@ spec:
       name: Message
       priority: 1
       type: string
+    deprecated: true
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -7506,7 +7509,7 @@ spec:
           rule: '!(self.?spec.?tls.?certificate.?secretName.orValue('''')in[self.metadata.name+''-ca'',self.metadata.name+''-tls'',self.metadata.name+''-client-tls''])||self.spec.tls.certificate.secretName
             in[?oldSelf.?spec.?tls.?certificate.?secretName]'
     served: true
-    storage: true
+    storage: false
     subresources:
       scale:
         labelSelectorPath: .status.selector
@@ -8173,7 +8176,7 @@ spec:
             of a backup is derived from it; choose a shorter name'
           rule: self.metadata.name.size()<=50
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
   - additionalPrinterColumns:
@@ -8203,6 +8206,7 @@ spec:
       name: Message
       priority: 1
       type: string
+    deprecated: true
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -8649,7 +8653,7 @@ spec:
             of a backup is derived from it; choose a shorter name'
           rule: self.metadata.name.size()<=50
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
 ---
@@ -8841,7 +8845,7 @@ spec:
             used as a label value; choose a shorter name'
           rule: self.metadata.name.size()<=63
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
   - additionalPrinterColumns:
@@ -8871,6 +8875,7 @@ spec:
       name: Message
       priority: 1
       type: string
+    deprecated: true
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -8968,7 +8973,7 @@ spec:
             used as a label value; choose a shorter name'
           rule: self.metadata.name.size()<=63
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
 ---
@@ -9226,7 +9231,7 @@ spec:
             used as a label value; choose a shorter name'
           rule: self.metadata.name.size()<=63
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
   - additionalPrinterColumns:
@@ -9256,6 +9261,7 @@ spec:
       name: Message
       priority: 1
       type: string
+    deprecated: true
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -9402,7 +9408,7 @@ spec:
             used as a label value; choose a shorter name'
           rule: self.metadata.name.size()<=63
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
 ---
@@ -10033,7 +10039,7 @@ spec:
       - networkpolicies
       scope: '*'
   paramKind:
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
   validations:
   - expression: '!variables.protected || !variables.concerned || variables.inAnotherRelease
@@ -10168,7 +10174,7 @@ spec:
       - configmaps
       scope: '*'
   paramKind:
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
   validations:
   - expression: '!variables.protected || object.metadata.labels[''zookeeper.quorate.dev/deletion-check'']
@@ -10216,7 +10222,7 @@ spec:
       - configmaps
       scope: '*'
   paramKind:
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
   validations:
   - expression: '!variables.protected || params.?metadata.?annotations[?''meta.helm.sh/release-name''].orValue('''')
@@ -10341,7 +10347,7 @@ spec:
       - statefulsets
       scope: '*'
   paramKind:
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
   validations:
   - expression: '!variables.protected || !variables.concerned || variables.harmless
@@ -10404,7 +10410,7 @@ spec:
       - namespaces
       scope: '*'
   paramKind:
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperUser
   validations:
   - expression: '!variables.protected || variables.leftToHelm || has(oldObject.metadata.deletionTimestamp)
@@ -10472,7 +10478,7 @@ spec:
       - namespaces
       scope: '*'
   paramKind:
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperZnode
   validations:
   - expression: '!variables.protected || variables.leftToHelm || has(oldObject.metadata.deletionTimestamp)

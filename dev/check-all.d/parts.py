@@ -15,7 +15,7 @@ CLOUD_EMULATORS = ("dev/install/azure-emulator", "dev/install/gcs-emulator")
 # An overloaded machine shows the same problems that some tests cause on purpose.
 ONE_AT_A_TIME = "-Dit.parallel=false"
 # These tests need the images of earlier releases.
-UPGRADE_TESTS = ("UpgradeE2E", "QuietLifeE2E")
+UPGRADE_TESTS = ("UpgradeE2E", "ApiVersionUpgradeE2E", "QuietLifeE2E")
 
 
 def local(tag: str, *options: str) -> list[Step]:

@@ -119,7 +119,7 @@ metadata:
   name: zookeeper-protect-parts
 spec:
   failurePolicy: Ignore
-  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperCluster}
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -177,7 +177,7 @@ metadata:
   name: zookeeper-protect-dependents
 spec:
   failurePolicy: Ignore
-  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperCluster}
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -272,7 +272,7 @@ metadata:
   name: zookeeper-protect-remote-znodes
 spec:
   failurePolicy: Ignore
-  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperZnode}
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperZnode}
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -346,7 +346,7 @@ metadata:
   name: zookeeper-protect-remote-users
 spec:
   failurePolicy: Ignore
-  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperUser}
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperUser}
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -420,7 +420,7 @@ metadata:
   name: zookeeper-protect-helm-hooks
 spec:
   failurePolicy: Ignore
-  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperCluster}
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -462,7 +462,7 @@ metadata:
   name: zookeeper-protect-helm-releases
 spec:
   failurePolicy: Ignore
-  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperCluster}
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}

@@ -188,7 +188,7 @@ spec:
         required:
         - spec
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -358,7 +358,7 @@ spec:
         - spec
         description: "A znode for an application in a ZooKeeper ensemble, with its ACL and quota. This version has the same fields as v1beta1; see that version for their descriptions."
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -388,3 +388,4 @@ spec:
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
       priority: 1
+    deprecated: true

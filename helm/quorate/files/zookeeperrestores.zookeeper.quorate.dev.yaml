@@ -508,7 +508,7 @@ spec:
         required:
         - spec
     served: true
-    storage: false
+    storage: true
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -959,7 +959,7 @@ spec:
         - spec
         description: "A restore of one subtree of a running ZooKeeper ensemble to an earlier time. This version has the same fields as v1beta1; see that version for their descriptions."
     served: true
-    storage: true
+    storage: false
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -989,3 +989,4 @@ spec:
       type: string
       jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
       priority: 1
+    deprecated: true

@@ -8,7 +8,7 @@
 {{- range $kind, $resources := dict "ZookeeperUser" .Values.users "ZookeeperZnode" .Values.znodes "ZookeeperBackupSchedule" .Values.backups }}
 {{- range $name, $spec := $resources }}
 ---
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: {{ $kind }}
 metadata:
   name: {{ quote $name }}

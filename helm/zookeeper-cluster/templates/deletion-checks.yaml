@@ -24,6 +24,10 @@ data:
   resources: {{ join " " .resources | quote }}
 {{- end }}
 
+{{- if and .Release.IsUpgrade (regexMatch `^v?4\.(0|1\.0)\b` .Capabilities.HelmVersion.Version) }}
+{{- fail (printf "Helm %s deletes a resource whose apiVersion changes in an upgrade, and could delete this ensemble; nothing was changed; use Helm 3, or Helm 4.1.1 or later" .Capabilities.HelmVersion.Version) }}
+{{- end }}
+
 {{- $name := include "cluster.name" . }}
 {{- if include "cluster.checksUninstall" . }}
 {{- include "cluster.deletionCheck" (dict "root" . "ensemble" $name "hook" "pre-delete" "resources" (list (printf "zkc/%s" $name))) }}
@@ -35,8 +39,8 @@ data:
 
 {{- /* A new name replaces the ensemble with an empty one. In a parent chart, other ensembles of the release may be meant to stay. */}}
 {{- $current := $name }}
-{{- if and .Chart.IsRoot (not (lookup "zookeeper.quorate.dev/v1alpha1" "ZookeeperCluster" .Release.Namespace $name)) }}
-{{- range (lookup "zookeeper.quorate.dev/v1alpha1" "ZookeeperCluster" .Release.Namespace "").items }}
+{{- if and .Chart.IsRoot (not (lookup "zookeeper.quorate.dev/v1beta1" "ZookeeperCluster" .Release.Namespace $name)) }}
+{{- range (lookup "zookeeper.quorate.dev/v1beta1" "ZookeeperCluster" .Release.Namespace "").items }}
 {{- $annotations := .metadata.annotations | default dict }}
 {{- if and (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (ne (get $annotations "helm.sh/resource-policy") "keep") }}
 {{- $current = .metadata.name }}
@@ -46,8 +50,8 @@ data:
 {{- end }}
 
 {{- range $kind, $wanted := dict "ZookeeperUser" .Values.users "ZookeeperZnode" .Values.znodes "ZookeeperBackupSchedule" .Values.backups }}
-{{- if $.Capabilities.APIVersions.Has (printf "zookeeper.quorate.dev/v1alpha1/%s" $kind) }}
-{{- range (lookup "zookeeper.quorate.dev/v1alpha1" $kind $.Release.Namespace "").items }}
+{{- if $.Capabilities.APIVersions.Has (printf "zookeeper.quorate.dev/v1beta1/%s" $kind) }}
+{{- range (lookup "zookeeper.quorate.dev/v1beta1" $kind $.Release.Namespace "").items }}
 {{- if and (eq .spec.clusterRef.name $name) (not (hasKey ($wanted | default dict) .metadata.name)) }}
 {{- $dropped = append $dropped . }}
 {{- end }}

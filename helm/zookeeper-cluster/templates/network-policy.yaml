@@ -6,7 +6,7 @@
 {{- $namespaces := list (.Values.networkPolicy.operatorNamespace | default "quorate-system") .Release.Namespace }}
 {{- /* An upgrade must not lock out the operator that manages the ensemble. Its name in status is <namespace>/<lease>. */}}
 {{- if .Release.IsUpgrade }}
-{{- $ensemble := lookup "zookeeper.quorate.dev/v1alpha1" "ZookeeperCluster" .Release.Namespace (include "cluster.name" .) }}
+{{- $ensemble := lookup "zookeeper.quorate.dev/v1beta1" "ZookeeperCluster" .Release.Namespace (include "cluster.name" .) }}
 {{- with dig "status" "operator" "name" "" $ensemble | regexFind "^[a-z0-9]([-a-z0-9]*[a-z0-9])?/" }}
 {{- $namespaces = append $namespaces (trimSuffix "/" .) }}
 {{- end }}

@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: spec.adopt.subPath: "../data" is not a valid directory path within a volume; use a relative path such as data
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

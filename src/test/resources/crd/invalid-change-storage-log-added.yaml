@@ -2,7 +2,7 @@
 # api server: spec.storage: storage.log: cannot be added or removed after creation; revert the change, or migrate to a new ensemble
 # operator: accepted
 # before
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk
@@ -11,7 +11,7 @@ spec:
   storage: {data: {size: 10Gi}}
 ---
 # after
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

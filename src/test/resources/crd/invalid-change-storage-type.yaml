@@ -3,7 +3,7 @@
 # operator: accepted
 # warning: EphemeralStorage spec.storage.type: Ephemeral storage is deleted with its pod, and all data is lost if half of the pods are deleted at the same time; use Persistent storage for data that you need
 # before
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk
@@ -12,7 +12,7 @@ spec:
   storage: {data: {size: 10Gi}}
 ---
 # after
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # differs: a CRD that lacks this rule also lacks the field
 # api server: spec.clientService.loadBalancerSourceRanges: clientService.loadBalancerSourceRanges: invalid CIDR range; use a value such as 203.0.113.0/24
 # operator: accepted
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # differs: a CRD that lacks this rule also lacks the field
 # api server: spec.clientService: clientService.loadBalancerSourceRanges: requires a load balancer; set type: LoadBalancer, or use networkPolicy.clients
 # operator: accepted
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.admin.serverAddress: "10.0.0.1" is not an allowed value; use 127.0.0.1 or 0.0.0.0
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

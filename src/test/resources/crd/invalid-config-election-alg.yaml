@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: spec.config.electionAlg: controls the ensemble's membership, which the operator manages; remove it and set spec.replicas or spec.observers
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.flushDelay: a write would wait 10000 ms before it is flushed to disk, but the leader disconnects members that do not respond within 10000 ms (syncLimit times tickTime); use a smaller value such as 10
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.4lw.commands.whitelist: "wchp" is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

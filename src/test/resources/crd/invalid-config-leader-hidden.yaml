@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.leaderServes: "no" stops the leader from answering the operator and the readiness probe; remove the key
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

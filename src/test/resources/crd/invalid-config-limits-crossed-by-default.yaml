@@ -2,7 +2,7 @@
 # differs: the CRD declares no fields here, so the admission policy warns
 # syncLimit is 5 by default
 # operator: spec.config.initLimit: 4 is less than syncLimit, which is 5; raise initLimit or lower syncLimit (the defaults are 10 and 5)
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.initLimit: 3 is less than syncLimit, which is 5; raise initLimit or lower syncLimit (the defaults are 10 and 5)
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

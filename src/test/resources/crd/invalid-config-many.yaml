@@ -1,6 +1,6 @@
 # api server: spec.config: Too many: 101: must have at most 100 items
 # operator: spec.config: has 101 keys; use at most 100 keys
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.metricsProvider.httpPort: configures the admin server or the metrics endpoint, which the operator manages; remove it
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.leader.maxConcurrentSnapSyncs: "0" is not an integer in the allowed range; use an integer from 1 to 999999999
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

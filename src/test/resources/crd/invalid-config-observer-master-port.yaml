@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: spec.config.observerMasterPort: "2181" is a port that ZooKeeper already uses; use a different port, such as 2191
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.zookeeper.snapCount: has no effect, because ZooKeeper adds the "zookeeper." prefix itself; remove the prefix from the key
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

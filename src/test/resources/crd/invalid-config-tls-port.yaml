@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.secureClientPort: configures TLS, which the operator manages; remove it and set spec.tls
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: spec.config.pathStats.delay: "0" is below 1, the minimum when pathStats.enabled is set; use at least 1, or remove pathStats.enabled
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.tickTime: the value must be 1 to 1024 printable ASCII characters without leading or trailing spaces; correct the value or remove the key
 # operator: spec.config.tickTime: "" is not an integer in the allowed range; use an integer from 100 to 60000
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,6 +1,6 @@
 # api server: spec.diagnosis.performanceProbe.intervalSeconds: spec.diagnosis.performanceProbe.intervalSeconds in body should be greater than or equal to 5
 # operator: spec.diagnosis.performanceProbe.intervalSeconds: 1 is not between 5 and 3600; use a value in this range
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

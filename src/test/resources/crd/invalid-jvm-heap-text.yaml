@@ -1,6 +1,6 @@
 # api server: spec.jvm.heap: Forbidden: must be a quantity from 48Mi to 1Ti, for example 512Mi; omit it to use 60% of the memory limit
 # operator: spec.jvm.heap: "half" is not a quantity between 48Mi and 1Ti; use a value such as 512Mi, or omit the field to get 60% of the memory limit
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # differs: only the operator knows whether the option repeats its own value
 # operator: spec.jvm.options: "-Xmx4g" sets the heap size; remove it and set spec.jvm.heap
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

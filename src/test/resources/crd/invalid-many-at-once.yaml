@@ -6,7 +6,7 @@
 # operator: spec.config.dataDir: controls the data directories, which the operator manages; remove it and set spec.storage
 # operator: spec.config.skipACL: could let a member serve clients without its data or without ACL checks; remove it
 # operator: spec.jvm.options: "-Xmx4g" sets the heap size; remove it and set spec.jvm.heap
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: spec.firstServerId: the source ensemble has server.3, and the IDs of the new members must be higher than all of its IDs; use a value above 3
 # differs: a schema cannot parse server lines
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

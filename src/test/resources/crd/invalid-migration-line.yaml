@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: spec.migrateFrom.servers: "a.example:2181" is not a valid server line; use the format server.1=host:2888:3888;2181
 # differs: a schema cannot parse server lines
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -5,7 +5,7 @@
 # operator: spec.observers.pod.annotations: "bad key" is not a valid label or annotation key; use letters, digits and - _ . with an optional prefix such as example.com/
 # operator: spec.observers.pod.annotations.zookeeper.quorate.dev/revision: is reserved for the operator or Kubernetes; remove it or use a different key
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

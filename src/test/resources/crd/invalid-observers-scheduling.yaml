@@ -5,7 +5,7 @@
 # operator: spec.observers.pod.nodeSelector: "bad key" is not a valid label or annotation key; use letters, digits and - _ . with an optional prefix such as example.com/
 # operator: spec.observers.pod.nodeSelector.disk: "bad value" is not a valid label value; use at most 63 letters, digits and - _ . and start and end with a letter or digit
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

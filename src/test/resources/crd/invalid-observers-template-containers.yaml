@@ -10,7 +10,7 @@
 # operator: spec.observers.pod.template.spec.initContainers[0].name: "zookeeper" is reserved for the ZooKeeper container; use a different name
 # operator: spec.observers.pod.template.spec.initContainers[2].ports: 8080 is a port that ZooKeeper uses; use a different port
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -5,7 +5,7 @@
 # operator: spec.observers.pod.template.spec.volumes[1]: has no name; add a name
 # operator: spec.observers.pod.template.spec.volumes[0]: "data" is the name of a volume that the operator manages; use a different name
 # differs: only the operator has this rule, to keep the CRD small
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

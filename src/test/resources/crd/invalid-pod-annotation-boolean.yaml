@@ -3,7 +3,7 @@
 # api server: "spec.pod.annotations.sidecar.istio.io/inject" must validate at least one schema (anyOf)
 # api server: spec.pod.annotations.sidecar.istio.io/inject: Unsupported value: false: supported values: "a string; put numbers and booleans in quotes"
 # operator: spec.pod.annotations.sidecar.istio.io/inject: false is not a string (put numbers and booleans in quotes); correct or remove the value
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,6 +1,6 @@
 # api server: spec.pod.terminationGracePeriodSeconds: spec.pod.terminationGracePeriodSeconds in body should be greater than or equal to 10
 # operator: spec.pod.terminationGracePeriodSeconds: 0 is not between 10 and 3600; use a value in this range
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # differs: the API server does not know which keys belong to which release
 # api server: accepted
 # operator: spec.config.autopurge.purgeInterval: "720" overflows ZooKeeper's 32-bit timer, which would disable the task; use at most 596 hours
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -4,7 +4,7 @@
 # operator: spec.pod.resources.limits.memory: "1GB" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory
 # operator: spec.pod.resources.requests.cpu: "0,5" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory
 # operator: spec.pod.resources.requests.memory: "1 Gi" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,6 +1,6 @@
 # api server: spec.replicas: 4 voters tolerate no more failures than 3; use 3 or 5
 # operator: spec.replicas: 4 voters tolerate no more failures than 3; use an odd number: 3 or 5
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

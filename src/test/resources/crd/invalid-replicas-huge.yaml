@@ -1,6 +1,6 @@
 # api server: spec.replicas: spec.replicas in body should be less than or equal to 9
 # operator: spec.replicas: 2147483647 is not between 1 and 9; use 1, 3, 5, 7 or 9 voters, and add spec.observers for more read capacity
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

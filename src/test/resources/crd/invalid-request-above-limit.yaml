@@ -1,7 +1,7 @@
 # differs: CEL rules cannot read quantities that may be fractions
 # api server: accepted
 # operator: spec.pod.resources.requests.cpu: "1" exceeds the limit; lower the request or raise the limit
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

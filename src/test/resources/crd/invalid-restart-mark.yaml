@@ -1,7 +1,7 @@
 # differs: CEL rules cannot read annotations
 # api server: accepted
 # operator: metadata.annotations.zookeeper.quorate.dev/restart-at: "now, please" is not 1 to 64 printable ASCII characters without spaces; use the current time, such as 2026-01-31T12:00:00Z
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,6 +1,6 @@
 # api server: spec.storage.data.storageClassName: invalid object name; use lowercase letters, digits, dashes and dots
 # operator: spec.storage.data.storageClassName: "Fast Disk" is not a valid StorageClass name; use a name from kubectl get storageclass, omit the field for the default class, or use "" for PVs without a class
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

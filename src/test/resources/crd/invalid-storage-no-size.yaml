@@ -1,6 +1,6 @@
 # api server: spec.storage.data.size: Required value
 # operator: spec.storage.data.size: is required; use a value such as 10Gi
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

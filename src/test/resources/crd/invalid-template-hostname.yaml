@@ -1,7 +1,7 @@
 # api server: accepted
 # differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.hostname: cannot be set in the pod template, because the operator manages this field; remove it
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -3,7 +3,7 @@
 # operator: spec.pod.template.spec.containers[0].env: "ZOO_CFG_EXTRA" is reserved for the operator and ZooKeeper's start script; remove it and set spec.config
 # operator: spec.pod.template.spec.containers[0].env: "ZOO_TICK_TIME" is reserved for the operator and ZooKeeper's start script; remove it and set spec.config.tickTime
 # operator: spec.pod.template.spec.containers[0].env: "ZOO_MY_ID" is reserved for the operator and ZooKeeper's start script; remove it
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].env: "SERVER_JVMFLAGS" is reserved for the operator and ZooKeeper's start script; remove it and set spec.jvm.options
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].volumeMounts: "//quorate/config/" would hide files that ZooKeeper needs; use a different mountPath, for example under /mnt
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

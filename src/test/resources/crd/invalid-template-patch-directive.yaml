@@ -1,7 +1,7 @@
 # differs: the schema does not restrict this part of the template
 # api server: accepted
 # operator: spec.pod.template: contains null values or patch directives (keys that start with $); remove them, because the template can only add settings
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

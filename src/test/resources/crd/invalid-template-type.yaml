@@ -1,7 +1,7 @@
 # differs: the schema does not restrict this part of the template
 # api server: accepted
 # operator: spec.pod.template: contains a value of the wrong type for a pod template; compare the types with kubectl explain pod.spec
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # differs: the schema does not restrict this part of the template
 # api server: accepted
 # operator: spec.pod.template.replicas: cannot be set in the pod template; remove it
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

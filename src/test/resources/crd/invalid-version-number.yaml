@@ -3,7 +3,7 @@
 # api server: "spec.version" must validate at least one schema (anyOf)
 # api server: spec.version: Unsupported value: 3.9: supported values: "a full version with three parts, such as 3.9.7"
 # operator: spec.version: 3.9 is not a string (put numbers and booleans in quotes); correct or remove the value
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

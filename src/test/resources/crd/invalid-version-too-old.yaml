@@ -1,6 +1,6 @@
 # api server: spec.version: version: patch releases before 3.8.5 and 3.9.2 can lose transactions; use 3.9.7
 # operator: spec.version: 3.9.1 is older than 3.9.2 and can lose transactions; use 3.9.7
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # EST ignores New York's daylight saving time
 # api server: spec.rollout.windows[0].timeZone: rollout.windows.timeZone: abbreviations are ambiguous; use an IANA time zone name such as America/New_York
 # operator: spec.rollout.windows[0].timeZone: unknown time zone "EST"; use an IANA name such as UTC or Europe/Berlin
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

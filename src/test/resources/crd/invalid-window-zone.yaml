@@ -1,7 +1,7 @@
 # differs: only the operator has the time zone database
 # api server: accepted
 # operator: spec.rollout.windows[0].timeZone: unknown time zone "Mars/Base"; use an IANA name such as UTC or Europe/Berlin
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

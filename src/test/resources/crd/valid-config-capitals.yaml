@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: accepted
 # warning: UnknownConfig spec.config.ticktime: is not a known ZooKeeper setting, so it is not written to zoo.cfg; did you mean tickTime?
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: accepted
 # warning: SpecWarning spec.config.connection_throttle_drop_increase: has no effect unless connection_throttle_tokens is enabled; change that setting, or remove the key
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

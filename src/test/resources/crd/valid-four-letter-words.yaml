@@ -1,7 +1,7 @@
 # the 4lw commands that Datadog and other agents require; the operator adds the ones that it needs
 # api server: accepted
 # operator: accepted
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

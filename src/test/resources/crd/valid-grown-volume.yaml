@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: accepted
 # before
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk
@@ -10,7 +10,7 @@ spec:
   storage: {data: {size: 10Gi}}
 ---
 # after
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: accepted
 # warning: SpecWarning spec.image: "registry.example.com:5000/zookeeper" is not pinned, so a restarted member may run a different ZooKeeper version; use a version tag or a digest
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: accepted
 # warning: SpecWarning spec.image: has the tag 3.8.5, but spec.version is 3.9.7; set both to the ZooKeeper version in the image
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

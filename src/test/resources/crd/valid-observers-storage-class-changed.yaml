@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: accepted
 # before
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk
@@ -11,7 +11,7 @@ spec:
   observers: {replicas: 1, storage: {data: {size: 10Gi, storageClassName: fast}}}
 ---
 # after
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,7 +1,7 @@
 # observers with separate storage settings
 # api server: accepted
 # operator: accepted
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -6,7 +6,7 @@
 # warning: SpecWarning spec.config.db.autocreate: is ignored, because the operator manages this setting and may use a different value; remove the key
 # warning: SpecWarning spec.config.standaloneEnabled: is ignored, because the operator manages this setting and may use a different value; remove the key
 # warning: SpecWarning spec.config.zookeeper.snapCount: is ignored, because ZooKeeper adds the "zookeeper." prefix itself; remove the key or its prefix
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -3,7 +3,7 @@
 # operator: accepted
 # warning: SpecWarning spec.image: "ZooKeeper:3.9.7" has uppercase letters in the repository name, so members that restart cannot start; use zookeeper:3.9.7
 # running: 3.9.7
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

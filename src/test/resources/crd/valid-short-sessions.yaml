@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: accepted
 # warning: SpecWarning spec.config.minSessionTimeout: 3000 ms is less than two ticks, so sessions of healthy clients may expire; use at least 2 times tickTime
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -2,7 +2,7 @@
 # api server: accepted
 # operator: accepted
 # warning: SpecWarning spec.pod.template.spec.containers: no member reads its configuration from "/conf/logback.xml"; remove this mount and set spec.logging
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

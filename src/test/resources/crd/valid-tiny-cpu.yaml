@@ -1,7 +1,7 @@
 # api server: accepted
 # operator: accepted
 # warning: SpecWarning spec.pod.resources.limits.cpu: is less than 50m, so members may not answer heartbeats in time; raise or remove the CPU limit
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

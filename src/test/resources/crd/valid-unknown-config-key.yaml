@@ -3,7 +3,7 @@
 # operator: accepted
 # warning: UnknownConfig spec.config.connectionMaxTokens: is not a known ZooKeeper setting, so it is not written to zoo.cfg; did you mean connection_throttle_tokens?
 # warning: UnknownConfig spec.config.tickTme: is not a known ZooKeeper setting, so it is not written to zoo.cfg; did you mean tickTime?
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

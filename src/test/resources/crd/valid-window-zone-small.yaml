@@ -1,7 +1,7 @@
 # the time zone database has Europe/Berlin
 # api server: accepted
 # operator: accepted
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -12,7 +12,7 @@ metadata:
   name: "pets-membership"
   namespace: "shop"
   ownerReferences:
-  - apiVersion: "zookeeper.quorate.dev/v1alpha1"
+  - apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperCluster"
     blockOwnerDeletion: true
     controller: true

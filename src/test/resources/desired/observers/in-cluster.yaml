@@ -1,5 +1,5 @@
 # Observers have a separate StatefulSet, volumes, pods and Service.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: pets

@@ -10,7 +10,7 @@ metadata:
   name: "pets-connection"
   namespace: "shop"
   ownerReferences:
-  - apiVersion: "zookeeper.quorate.dev/v1alpha1"
+  - apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperCluster"
     blockOwnerDeletion: true
     controller: true

@@ -48,7 +48,7 @@ final class ProgressPrinter {
         .withLabel(CLUSTER_LABEL)
         .inform(eventHandler(progressPrinter::onPodChanged, _ -> {}));
     client
-        .genericKubernetesResources("zookeeper.quorate.dev/v1alpha1", "ZookeeperCluster")
+        .genericKubernetesResources("zookeeper.quorate.dev/v1beta1", "ZookeeperCluster")
         .inform(eventHandler(progressPrinter::onClusterChanged, progressPrinter::onClusterDeleted));
     return progressPrinter;
   }

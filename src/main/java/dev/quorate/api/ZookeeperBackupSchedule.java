@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 
 /** The custom resource for recurring backups of an ensemble. */
 @Group("zookeeper.quorate.dev")
-@Version("v1alpha1")
+@Version("v1beta1")
 @Kind("ZookeeperBackupSchedule")
 @Singular("zookeeperbackupschedule")
 @Plural("zookeeperbackupschedules")

@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
  * wrote.
  */
 @Group("zookeeper.quorate.dev")
-@Version("v1alpha1")
+@Version("v1beta1")
 @Kind("ZookeeperCluster")
 @Singular("zookeepercluster")
 @Plural("zookeeperclusters")

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 
 /** The custom resource that restores one subtree into a running ensemble. */
 @Group("zookeeper.quorate.dev")
-@Version("v1alpha1")
+@Version("v1beta1")
 @Kind("ZookeeperRestore")
 @Singular("zookeeperrestore")
 @Plural("zookeeperrestores")

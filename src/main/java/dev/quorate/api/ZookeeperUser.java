@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
  * Secret with its credentials.
  */
 @Group("zookeeper.quorate.dev")
-@Version("v1alpha1")
+@Version("v1beta1")
 @Kind("ZookeeperUser")
 @Singular("zookeeperuser")
 @Plural("zookeeperusers")

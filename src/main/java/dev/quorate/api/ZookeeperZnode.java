@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 
 /** The custom resource for an application's own znode subtree, with its path, ACL and quota. */
 @Group("zookeeper.quorate.dev")
-@Version("v1alpha1")
+@Version("v1beta1")
 @Kind("ZookeeperZnode")
 @Singular("zookeeperznode")
 @Plural("zookeeperznodes")

@@ -37,7 +37,7 @@ record WarmUp(
     implements Runnable {
   private static final String SAMPLE_CLUSTER =
       """
-      {"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperCluster",
+      {"apiVersion": "zookeeper.quorate.dev/v1beta1", "kind": "ZookeeperCluster",
        "metadata": {"namespace": "rehearsal", "name": "rehearsal", "uid": "0", "generation": 1},
        "spec": {"replicas": 3, "storage": {"data": {"size": "1Gi"}},
                 "pod": {"resources": {"limits": {"memory": "1Gi"}}}}}

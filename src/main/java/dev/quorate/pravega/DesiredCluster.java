@@ -8,7 +8,6 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.carryover.InvalidFieldException;
 import dev.quorate.carryover.PravegaCarryOver;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
-import dev.quorate.model.ApiVersions;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
@@ -27,13 +26,7 @@ import java.util.Map;
  */
 record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
   static final ResourceDefinitionContext KIND =
-      new ResourceDefinitionContext.Builder()
-          .withGroup(Labels.GROUP)
-          .withVersion(ApiVersions.PREFERRED)
-          .withKind(HasMetadata.getKind(ZookeeperCluster.class))
-          .withPlural(HasMetadata.getPlural(ZookeeperCluster.class))
-          .withNamespaced(true)
-          .build();
+      ResourceDefinitionContext.fromResourceType(ZookeeperCluster.class);
 
   /** Differs from that of the main controller, which applies the status. */
   static final String FIELD_MANAGER = Labels.MANAGER + "-pravega";
@@ -56,7 +49,7 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
     spec.putObject("adopt").put("from", "PravegaResource");
     var manifest =
         new GenericKubernetesResourceBuilder()
-            .withApiVersion(Labels.GROUP + "/" + ApiVersions.PREFERRED)
+            .withApiVersion(HasMetadata.getApiVersion(ZookeeperCluster.class))
             .withKind(KIND.getKind())
             .withNewMetadata()
             .withNamespace(target.names().namespace())

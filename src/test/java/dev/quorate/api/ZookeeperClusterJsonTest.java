@@ -24,7 +24,7 @@ class ZookeeperClusterJsonTest {
   void knownFieldsSurviveASerializationRoundTrip() {
     var yaml =
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: zk}
         spec:

@@ -93,7 +93,7 @@ final class ControlPlaneCluster implements AutoCloseable {
     Eventually.holds(
         "all kinds are served",
         () -> {
-          var served = controlPlane.client().getApiResources("zookeeper.quorate.dev/v1alpha1");
+          var served = controlPlane.client().getApiResources("zookeeper.quorate.dev/v1beta1");
           return served != null
               && served.getResources().stream()
                       .filter(kind -> !kind.getName().contains("/"))

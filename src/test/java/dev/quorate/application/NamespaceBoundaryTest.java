@@ -44,7 +44,7 @@ class NamespaceBoundaryTest extends UserZnodeTestBase {
     createUnmanagedZnode(path, everybody());
     fixture.apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperZnode
         metadata: {name: copied, namespace: %s, finalizers: [%s]}
         spec: {clusterRef: {name: zk, namespace: zoo}, path: %s, retention: Delete}
@@ -182,7 +182,7 @@ class NamespaceBoundaryTest extends UserZnodeTestBase {
     fixture.znode("bi", "naming", "owner: shop/rotated");
     fixture.apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperZnode
         metadata: {name: astray, namespace: bi}
         spec: {clusterRef: {name: missing}, owner: shop/rotated}

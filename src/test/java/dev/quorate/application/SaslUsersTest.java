@@ -157,7 +157,7 @@ class SaslUsersTest {
     createOrders();
     fixture.apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: foreign, namespace: zoo}
         spec: {}

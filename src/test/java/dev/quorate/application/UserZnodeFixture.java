@@ -99,7 +99,7 @@ final class UserZnodeFixture implements AutoCloseable {
         names: {kind: ZookeeperCluster, plural: zookeeperclusters, singular: zookeepercluster}
         scope: Namespaced
         versions:
-          - name: v1alpha1
+          - name: v1beta1
             served: true
             storage: true
             schema:
@@ -108,7 +108,7 @@ final class UserZnodeFixture implements AutoCloseable {
 
   static final String CLUSTER =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
       metadata: {name: zk, namespace: zoo}
       spec: {}
@@ -367,7 +367,7 @@ final class UserZnodeFixture implements AutoCloseable {
   void applyUserOf(String ensemble, String namespace, String name, String type) {
     apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperUser
         metadata: {name: %s, namespace: %s}
         spec: {clusterRef: {name: %s, namespace: zoo}, type: %s}
@@ -383,7 +383,7 @@ final class UserZnodeFixture implements AutoCloseable {
   void znode(String namespace, String name, String spec) {
     apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperZnode
         metadata: {name: %s, namespace: %s}
         spec: {clusterRef: {name: zk, namespace: zoo}%s}

@@ -14,7 +14,7 @@ class ZnodePathTest {
   private static ZookeeperZnode znode(String path) {
     return Serialization.unmarshal(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperZnode
         metadata: {name: orders, namespace: shop}
         spec: {clusterRef: {name: zk}, path: %s}

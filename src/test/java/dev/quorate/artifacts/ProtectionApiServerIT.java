@@ -65,7 +65,7 @@ class ProtectionApiServerIT {
     var labels = ", labels: {zookeeper.quorate.dev/cluster: zk}";
     var objects =
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: zk}
         spec: {storage: {data: {size: 1Gi}}}
@@ -157,7 +157,7 @@ class ProtectionApiServerIT {
                 .run(
                     "delete",
                     "--raw",
-                    "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/shop/zookeeperclusters")
+                    "/apis/zookeeper.quorate.dev/v1beta1/namespaces/shop/zookeeperclusters")
                 .text())
         .contains(ALLOW);
   }

@@ -142,15 +142,16 @@ class ReleasedApiServerIT {
     applyLabel("v1beta1", "people");
 
     assertThat(migrate().exitCode()).isZero();
+    if (!release.manifests().contains("name: v1beta1")) {
+      // The API server rejects a CRD that lacks a stored version.
+      return;
+    }
     if (method == InstallMethod.HELM) {
       helm.succeed("rollback", "quorate", "-n", SYSTEM);
     } else {
       install(method, release.chart("quorate"), release.manifests());
     }
     assertThat(operatorPodTemplate()).isEqualTo(earlier);
-    if (!release.manifests().contains("name: v1beta1")) {
-      awaitNotServed("v1beta1");
-    }
     applyLabel("v1alpha1", "others");
     assertThat(invariantFields(release, "v1alpha1")).isEqualTo(before);
   }
@@ -171,22 +172,30 @@ class ReleasedApiServerIT {
         .isEqualTo(before);
   }
 
-  /**
-   * Simulates future releases: one stores the new API version, and the next one removes the old
-   * version.
-   */
+  @Test
+  void clusterChartRefusesAHelmVersionThatWouldDeleteTheResource() throws Exception {
+    var faultyHelm =
+        new HelmCommand(GoPrograms.ensureBuilt("helm-4", "4.1.0"), controlPlane.kubeconfig(), home);
+    var release = new Released("13c0a85f");
+    kubectl.runOrFail("", "apply", "--server-side", "-f", "crds");
+    Eventually.passes(() -> read("/apis/%s/v1alpha1/zookeeperclusters".formatted(GROUP)));
+    faultyHelm.succeed("install", "zk", release.chart("zookeeper-cluster"));
+
+    var output = faultyHelm.output("upgrade", "zk", "helm/zookeeper-cluster");
+
+    assertThat(kubectl.runOrFail("", "get", "zkc", "-o=name")).contains("/zk");
+    assertThat(output).contains("use Helm 3, or Helm 4.1.1 or later");
+  }
+
+  /** Simulates a future release that removes the deprecated version. */
   @Test
   void oldCrdVersionCanBeRemovedAfterMigrate() throws Exception {
     assertThat(migrate().err()).contains("No Quorate CRDs are installed");
-    kubectl.runOrFail("", "apply", "--server-side", "-f", "crds");
-    var release = new Released("18306843");
+    var release = new Released("13c0a85f");
+    kubectl.runOrFail(release.manifests(), "apply", "-f", "-");
     store(release);
     var before = invariantFields(release, "v1beta1");
-    patchCrd(
-        """
-        [{"op": "replace", "path": "/spec/versions/0/storage", "value": true},
-         {"op": "replace", "path": "/spec/versions/1/storage", "value": false}]
-        """);
+    kubectl.runOrFail("", "apply", "-f", "crds");
     var withoutOld = "[{\"op\": \"remove\", \"path\": \"/spec/versions/1\"}]";
 
     kubectl.runOrFail(FROZEN, "apply", "-f", "-");

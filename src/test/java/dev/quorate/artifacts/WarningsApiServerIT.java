@@ -217,7 +217,7 @@ class WarningsApiServerIT {
 
   private static String annotated(String name, String annotations) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
     metadata: {name: %s, annotations: {%s}}
     spec: {storage: {data: {size: 10Gi}}}
@@ -230,7 +230,7 @@ class WarningsApiServerIT {
   private String apply(String config) {
     return kubectl.runOrFail(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: zk}
         spec: {config: %s, storage: {data: {size: 10Gi}}}

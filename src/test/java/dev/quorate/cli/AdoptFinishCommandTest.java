@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdoptFinishCommandTest {
   private static final String OBJECTS =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
       metadata: {name: zk}
       spec: {storage: {data: {size: 1Gi}}, adopt: {from: StatefulSet}}

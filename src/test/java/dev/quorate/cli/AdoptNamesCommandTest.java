@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AdoptNamesCommandTest {
   private static final String OBJECTS =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
       metadata: {name: zk}
       spec:

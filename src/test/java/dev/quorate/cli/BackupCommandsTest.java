@@ -40,7 +40,7 @@ class BackupCommandsTest {
     client = served.client();
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: zk, namespace: default}
         spec: {replicas: 3, storage: {data: {size: 1Gi}}, restoreFrom: {storage: {claimName: backups}}}
@@ -52,7 +52,7 @@ class BackupCommandsTest {
     createBackup("foreign", "other", "backups", "2026-01-01T03:00:00Z");
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
         metadata: {name: running, namespace: default}
         spec: {clusterRef: {name: zk}, storage: {claimName: backups}}
@@ -60,7 +60,7 @@ class BackupCommandsTest {
         """);
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackupSchedule
         metadata: {name: nightly, namespace: default}
         spec: {clusterRef: {name: zk}, schedule: "0 1 * * *", storage: {claimName: backups}}
@@ -93,7 +93,7 @@ class BackupCommandsTest {
   void runningBackupIsListedWithItsProgress() {
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
         metadata: {name: large, namespace: default}
         spec: {clusterRef: {name: zk}, storage: {claimName: backups}}
@@ -110,7 +110,7 @@ class BackupCommandsTest {
   private void createBackup(String name, String cluster, String pvcName, String taken) {
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
         metadata: {name: %s, namespace: default}
         spec: {clusterRef: {name: %s}, storage: {claimName: %s}}
@@ -224,7 +224,7 @@ class BackupCommandsTest {
   void backupOfAnotherEnsembleIsRestoredOnlyWithAWarning() {
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
         metadata: {name: staged, namespace: default}
         spec: {clusterRef: {name: staging}, storage: {claimName: backups, path: default/zk}}
@@ -243,7 +243,7 @@ class BackupCommandsTest {
   void fileIsNotRestoredIntoEphemeralStorage() {
     createWithStatus(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: cache, namespace: default}
         spec: {storage: {type: Ephemeral, acknowledgeDataLoss: true}}

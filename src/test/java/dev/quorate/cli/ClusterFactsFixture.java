@@ -50,7 +50,7 @@ final class ClusterFactsFixture {
   private Optional<String> podsUnknownReason = Optional.empty();
 
   private ClusterFactsFixture() {
-    resource.put("apiVersion", "zookeeper.quorate.dev/v1alpha1").put("kind", "ZookeeperCluster");
+    resource.put("apiVersion", "zookeeper.quorate.dev/v1beta1").put("kind", "ZookeeperCluster");
     resource
         .putObject("metadata")
         .put("name", "zk")

@@ -73,7 +73,7 @@ class RestoreCommandTest {
   private void putWithStatus(String kind, String name, String spec, String status) {
     var yaml =
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: %s
         metadata: {name: %s, namespace: default}
         spec: %s

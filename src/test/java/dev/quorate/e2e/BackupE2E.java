@@ -20,7 +20,7 @@ class BackupE2E {
 
   private static String ensemble(String name, int replicas) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
     metadata: {name: %s}
     spec:

@@ -287,7 +287,7 @@ class EnsembleLifecycleE2E extends NodeTestBase {
 
   private static String smallManifest(String name, String extraSpecLine) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
     metadata:
       name: %s

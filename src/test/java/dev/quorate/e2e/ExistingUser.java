@@ -16,12 +16,12 @@ record ExistingUser(TestEnvironment env, String namespace, String login) {
   private static final String PRIVATE = "/orders/private";
   private static final String MANIFESTS =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperUser
       metadata: {name: orders}
       spec: {clusterRef: {name: zk}, type: Password}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperZnode
       metadata: {name: orders}
       spec: {clusterRef: {name: zk}, path: /orders, owner: orders}

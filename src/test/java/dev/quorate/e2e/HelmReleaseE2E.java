@@ -141,14 +141,14 @@ class HelmReleaseE2E {
     var other = new EnsembleOnCluster(cluster, UNWATCHED_NAMESPACE, "other");
     other.apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: other}
         spec: {replicas: 1, paused: true, storage: {data: {size: 1Gi}}}
         """);
     orders.apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: paused}
         spec: {replicas: 1, paused: true, storage: {data: {size: 1Gi}}}

@@ -215,7 +215,7 @@ class Ipv6MeshE2E {
     runCliOrFail("shell", "create", "/kept", "{\"limit\": 5}");
     zk.apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
         metadata: {name: today}
         spec: {clusterRef: {name: zk}, storage: %s}

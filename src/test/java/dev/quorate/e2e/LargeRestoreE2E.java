@@ -43,7 +43,7 @@ class LargeRestoreE2E {
 
   private static final String ENSEMBLE =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
       metadata: {name: zk}
       spec:
@@ -108,7 +108,7 @@ class LargeRestoreE2E {
     env.zk()
         .apply(
             """
-            apiVersion: zookeeper.quorate.dev/v1alpha1
+            apiVersion: zookeeper.quorate.dev/v1beta1
             kind: ZookeeperBackup
             metadata: {name: large}
             spec: {clusterRef: {name: zk}, storage: %s}

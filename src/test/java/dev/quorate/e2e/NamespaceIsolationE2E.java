@@ -29,22 +29,22 @@ class NamespaceIsolationE2E extends NodeTestBase {
       metadata: {name: own}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperBackupSchedule
       metadata: {name: copy}
       spec: {clusterRef: %1$s, schedule: "*/10 * * * *", continuous: true, storage: {claimName: own}}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperBackup
       metadata: {name: once}
       spec: {clusterRef: %1$s, storage: {claimName: own}}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperUser
       metadata: {name: app}
       spec: {clusterRef: %1$s, type: Password}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperZnode
       metadata: {name: app, finalizers: [zookeeper.quorate.dev/znode]}
       spec: {clusterRef: %1$s, path: /private, retention: Delete}

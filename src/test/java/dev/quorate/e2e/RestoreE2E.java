@@ -57,7 +57,7 @@ class RestoreE2E {
 
   private static String ensemble(String extraSpec) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
     metadata: {name: zk}
     spec:
@@ -135,7 +135,7 @@ class RestoreE2E {
     env.zk()
         .apply(
             """
-            apiVersion: zookeeper.quorate.dev/v1alpha1
+            apiVersion: zookeeper.quorate.dev/v1beta1
             kind: ZookeeperBackupSchedule
             metadata: {name: nightly}
             spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: %s}

@@ -36,7 +36,7 @@ class SafeguardsE2E {
   private static final String NAMESPACE = "e2e-safeguards";
   private static final String ENSEMBLE =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
       metadata: {name: zk}
       spec:
@@ -45,7 +45,7 @@ class SafeguardsE2E {
         storage: {data: {size: 1Gi, maxSize: 4Gi, storageClassName: other}, retention: {whenScaled: Delete}}
         clientService: {perMember: {type: NodePort, host: "NODE"}}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperUser
       metadata: {name: orders}
       spec: {clusterRef: {name: zk}, type: Password}

@@ -135,7 +135,7 @@ class SecuredAdoptionE2E {
           .zk()
           .apply(
               """
-              apiVersion: zookeeper.quorate.dev/v1alpha1
+              apiVersion: zookeeper.quorate.dev/v1beta1
               kind: ZookeeperBackup
               metadata: {name: adopted}
               spec: {clusterRef: {name: zk}, storage: %s}

@@ -25,7 +25,7 @@ class UsersE2E {
       env.zk()
           .apply(
               """
-              apiVersion: zookeeper.quorate.dev/v1alpha1
+              apiVersion: zookeeper.quorate.dev/v1beta1
               kind: ZookeeperCluster
               metadata: {name: zk}
               spec:
@@ -115,12 +115,12 @@ class UsersE2E {
 
   private static String userAndZnodeManifests(String name) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperUser
     metadata: {name: %1$s}
     spec: {clusterRef: {name: zk, namespace: e2e-users}, type: Certificate}
     ---
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperZnode
     metadata: {name: %1$s}
     spec: {clusterRef: {name: zk, namespace: e2e-users}, owner: %1$s}

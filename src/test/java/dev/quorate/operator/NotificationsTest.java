@@ -96,7 +96,7 @@ class NotificationsTest {
       client
           .resource(
               """
-              apiVersion: zookeeper.quorate.dev/v1alpha1
+              apiVersion: zookeeper.quorate.dev/v1beta1
               kind: %s
               metadata: {name: wrong, namespace: default}
               spec: {clusterRef: {name: absent}, %s}
@@ -114,8 +114,7 @@ class NotificationsTest {
 
     for (var kind : specs.keySet()) {
       var source =
-          "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/default/%s/wrong"
-              .formatted(plural(kind));
+          "/apis/zookeeper.quorate.dev/v1beta1/namespaces/default/%s/wrong".formatted(plural(kind));
       var sent =
           Eventually.awaitPresent(
               "an event of " + source,

@@ -36,7 +36,7 @@ class PvcRetentionTest extends OperatorTestBase {
   private static final Fault DENIAL = new Fault.Reject(403, "Forbidden", "denied by a policy");
   private static final String CLUSTER =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
       metadata: {name: zk}
       spec:

@@ -30,7 +30,7 @@ class AutomaticVolumeExpansionIT {
           .user()
           .apply(
               """
-              apiVersion: zookeeper.quorate.dev/v1alpha1
+              apiVersion: zookeeper.quorate.dev/v1beta1
               kind: ZookeeperCluster
               metadata: {name: zk, namespace: default}
               spec:

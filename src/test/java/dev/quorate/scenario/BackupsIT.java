@@ -32,7 +32,7 @@ class BackupsIT {
           .formatted("0123456789abcdef".repeat(4));
   private static final String SCHEDULE =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperBackupSchedule
       metadata: {name: nightly, namespace: default}
       spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: {claimName: backups, keySecretName: key}}

@@ -290,7 +290,7 @@ class CommonTasksIT extends EnsembleTestBase {
       metadata: {name: backups}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
       ---
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperBackupSchedule
       metadata: {name: nightly}
       spec: {clusterRef: {name: zk}, schedule: "0 1 * * *", storage: {claimName: backups}}

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LogArchiveOnStopIT {
   private static final String SCHEDULE =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperBackupSchedule
       metadata: {name: nightly, namespace: default}
       spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: {claimName: backups}}

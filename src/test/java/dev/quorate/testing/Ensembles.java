@@ -305,7 +305,7 @@ public final class Ensembles {
   public Ensemble build() {
     return new Ensemble(
         new ResourceNames(namespace, name, "cluster.local", ensembleOrigin),
-        new Ensemble.Owner("zookeeper.quorate.dev/v1alpha1", "ZookeeperCluster", name, uid, 1),
+        new Ensemble.Owner("zookeeper.quorate.dev/v1beta1", "ZookeeperCluster", name, uid, 1),
         new Ensemble.Server(
             version,
             image.orElse("docker.io/library/zookeeper:" + version),

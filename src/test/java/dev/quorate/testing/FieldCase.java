@@ -86,7 +86,7 @@ public record FieldCase(SpecField field, JsonNode from, JsonNode to, ObjectNode 
 
   private ObjectNode resource() {
     var cluster = JsonNodeFactory.instance.objectNode();
-    cluster.put("apiVersion", "zookeeper.quorate.dev/v1alpha1").put("kind", "ZookeeperCluster");
+    cluster.put("apiVersion", "zookeeper.quorate.dev/v1beta1").put("kind", "ZookeeperCluster");
     cluster.putObject("metadata").put("name", "zk").put("namespace", "ns").put("uid", "u");
     cluster.set("spec", given.deepCopy());
     return cluster;

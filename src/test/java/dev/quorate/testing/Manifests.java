@@ -31,7 +31,7 @@ public final class Manifests {
    */
   public static String ensemble(String name, int voters, String extraSpecLine) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperCluster
     metadata:
       name: %s
@@ -54,7 +54,7 @@ public final class Manifests {
    */
   public static String user(String namespace, String name, String type) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperUser
     metadata: {name: %s, namespace: %s}
     spec: {clusterRef: {name: zk, namespace: default}, type: %s}
@@ -68,7 +68,7 @@ public final class Manifests {
    */
   public static String znode(String namespace, String name, String extraSpecLine) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperZnode
     metadata: {name: %s, namespace: %s}
     spec:
@@ -81,7 +81,7 @@ public final class Manifests {
   /** Returns a {@code ZookeeperBackup} that is stored on a PVC. */
   public static String backup(String namespace, String name) {
     return """
-    apiVersion: zookeeper.quorate.dev/v1alpha1
+    apiVersion: zookeeper.quorate.dev/v1beta1
     kind: ZookeeperBackup
     metadata: {name: %s, namespace: %s}
     spec: {clusterRef: {name: zk}, storage: {claimName: backups}}

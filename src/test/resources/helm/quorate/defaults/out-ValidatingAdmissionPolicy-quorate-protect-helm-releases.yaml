@@ -36,7 +36,7 @@ spec:
       - "configmaps"
       scope: "*"
   paramKind:
-    apiVersion: "zookeeper.quorate.dev/v1alpha1"
+    apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperCluster"
   validations:
   - expression: "!variables.protected || params.?metadata.?annotations[?'meta.helm.sh/release-name'].orValue('')\

@@ -44,7 +44,7 @@ spec:
       - "statefulsets"
       scope: "*"
   paramKind:
-    apiVersion: "zookeeper.quorate.dev/v1alpha1"
+    apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperCluster"
   validations:
   - expression: "!variables.protected || !variables.concerned || variables.harmless\

@@ -44,7 +44,7 @@ spec:
       - "namespaces"
       scope: "*"
   paramKind:
-    apiVersion: "zookeeper.quorate.dev/v1alpha1"
+    apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperZnode"
   validations:
   - expression: "!variables.protected || variables.leftToHelm || has(oldObject.metadata.deletionTimestamp)\

@@ -48,7 +48,7 @@ spec:
       - "networkpolicies"
       scope: "*"
   paramKind:
-    apiVersion: "zookeeper.quorate.dev/v1alpha1"
+    apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperCluster"
   validations:
   - expression: "!variables.protected || !variables.concerned || variables.inAnotherRelease\

@@ -33,7 +33,7 @@ spec:
       - "configmaps"
       scope: "*"
   paramKind:
-    apiVersion: "zookeeper.quorate.dev/v1alpha1"
+    apiVersion: "zookeeper.quorate.dev/v1beta1"
     kind: "ZookeeperCluster"
   validations:
   - expression: "!variables.protected || object.metadata.labels['zookeeper.quorate.dev/deletion-check']\

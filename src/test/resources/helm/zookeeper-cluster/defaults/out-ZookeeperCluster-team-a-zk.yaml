@@ -1,5 +1,5 @@
 ---
-apiVersion: "zookeeper.quorate.dev/v1alpha1"
+apiVersion: "zookeeper.quorate.dev/v1beta1"
 kind: "ZookeeperCluster"
 metadata:
   labels:

@@ -4,6 +4,8 @@ import dev.quorate.model.Labels;
 import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.write.ApiRejection;
+import dev.quorate.runtime.write.ObjectWriter;
+import dev.quorate.runtime.write.OwnerReferenceUpdater;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,6 +21,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -275,11 +278,13 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
   }
 
   /**
-   * Adds the requeue event source to a reconciler, and takes the cache that the SDK gives it. A
-   * request that fails because the resource or a namespace is being deleted is not retried.
+   * Adds the requeue event source to a reconciler, takes the cache that the SDK gives it, and keeps
+   * the API version in owner references current. A request that fails because the resource or a
+   * namespace is being deleted is not retried.
    */
   private final class RequeueingReconciler implements Reconciler<P> {
     private final Reconciler<P> delegate;
+    private volatile List<EventSource<?, P>> secondarySources = List.of();
 
     RequeueingReconciler(Reconciler<P> delegate) {
       this.delegate = delegate;
@@ -288,7 +293,9 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     @Override
     public UpdateControl<P> reconcile(P resource, Context<P> context) throws Exception {
       try {
-        return delegate.reconcile(resource, context);
+        var result = delegate.reconcile(resource, context);
+        updateOwnerReferences(resource, context);
+        return result;
       } catch (KubernetesClientException e) {
         var undeclared = ApiRejection.undeclaredStatusField(e);
         if (undeclared.isPresent()) {
@@ -305,10 +312,20 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
       }
     }
 
+    private void updateOwnerReferences(P resource, Context<P> context) {
+      var updater = new OwnerReferenceUpdater(new ObjectWriter(context.getClient()), resource);
+      for (var source : secondarySources) {
+        if (source instanceof InformerEventSource<?, P> informer) {
+          informer.getSecondaryResources(resource).forEach(updater::update);
+        }
+      }
+    }
+
     @Override
     public List<EventSource<?, P>> prepareEventSources(EventSourceContext<P> context) {
       primaries = context.getPrimaryCache();
-      var sources = new ArrayList<>(delegate.prepareEventSources(context));
+      secondarySources = delegate.prepareEventSources(context);
+      var sources = new ArrayList<>(secondarySources);
       sources.add(requeueEventSource);
       return sources;
     }

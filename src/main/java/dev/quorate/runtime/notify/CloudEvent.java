@@ -3,7 +3,8 @@ package dev.quorate.runtime.notify;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.quorate.model.Labels;
+import dev.quorate.api.ZookeeperCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Locale;
 
 /**
@@ -55,9 +56,9 @@ record CloudEvent(
     return new CloudEvent(
         "1.0",
         eventOccurrence.identity() + "-" + eventOccurrence.at().toEpochMilli(),
-        "/apis/%s/v1alpha1/namespaces/%s/%ss/%s"
+        "/apis/%s/namespaces/%s/%ss/%s"
             .formatted(
-                Labels.GROUP,
+                HasMetadata.getApiVersion(ZookeeperCluster.class),
                 eventOccurrence.namespace(),
                 notification.kind().toLowerCase(Locale.ROOT),
                 eventOccurrence.cluster()),

@@ -1,9 +1,7 @@
 package dev.quorate.runtime.write;
 
-import dev.quorate.model.ApiVersions;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.EventOccurrence;
-import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.Sha256;
 import dev.quorate.model.Timestamps;
@@ -157,13 +155,9 @@ public final class EventPublisher {
         .build();
   }
 
-  /** {@code kubectl events --for} finds only events that refer to the preferred API version. */
   private static ObjectReference involvedObject(HasMetadata resource) {
     return new ObjectReferenceBuilder()
-        .withApiVersion(
-            resource.getApiVersion().startsWith(Labels.GROUP + "/")
-                ? Labels.GROUP + "/" + ApiVersions.PREFERRED
-                : resource.getApiVersion())
+        .withApiVersion(resource.getApiVersion())
         .withKind(resource.getKind())
         .withNamespace(resource.getMetadata().getNamespace())
         .withName(resource.getMetadata().getName())

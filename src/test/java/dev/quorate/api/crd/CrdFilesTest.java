@@ -82,10 +82,13 @@ class CrdFilesTest {
     var versions = crd.at("/spec/versions");
     assertThat(versions)
         .extracting(version -> version.path("name").asText() + " " + version.path("storage"))
-        .containsExactly("v1beta1 false", "v1alpha1 true");
+        .containsExactly("v1beta1 true", "v1alpha1 false");
+    assertThat(versions)
+        .extracting(v -> v.path("deprecated").asBoolean())
+        .containsExactly(false, true);
 
     for (JsonNode version : versions) {
-      ((ObjectNode) version).remove(List.of("name", "storage"));
+      ((ObjectNode) version).remove(List.of("name", "storage", "deprecated"));
     }
     assertThat(withoutDescriptions(versions.get(1)))
         .isEqualTo(withoutDescriptions(versions.get(0)));

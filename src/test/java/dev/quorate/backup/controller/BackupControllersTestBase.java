@@ -125,7 +125,7 @@ abstract class BackupControllersTestBase {
     client
         .resource(
             """
-            apiVersion: zookeeper.quorate.dev/v1alpha1
+            apiVersion: zookeeper.quorate.dev/v1beta1
             kind: %s
             metadata: {name: %s, namespace: ns}
             spec: {clusterRef: {name: zk}, storage: {s3: {bucket: backups}}%s}

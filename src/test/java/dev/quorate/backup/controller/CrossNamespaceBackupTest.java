@@ -84,7 +84,7 @@ class CrossNamespaceBackupTest {
   private HasMetadata schedule(String clusterRef, String extraSpec) {
     return apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackupSchedule
         metadata: {name: copy, namespace: team}
         spec: {clusterRef: %s, schedule: '@daily', continuous: true, storage: {claimName: own}%s}
@@ -95,7 +95,7 @@ class CrossNamespaceBackupTest {
   private void backup(String name) {
     apply(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackup
         metadata: {name: %s, namespace: team, labels: {zookeeper.quorate.dev/schedule: copy}}
         spec: {clusterRef: %s, storage: {claimName: own}}
@@ -175,7 +175,7 @@ class CrossNamespaceBackupTest {
           namespace: team
           labels: {zookeeper.quorate.dev/backup-of: zk}
           ownerReferences:
-            - {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperBackupSchedule, name: copy, uid: %s, controller: true}
+            - {apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperBackupSchedule, name: copy, uid: %s, controller: true}
         spec: {containers: [{name: backup, image: 'quorate:0'}]}
         """
             .formatted(uid));

@@ -58,7 +58,7 @@ class LogArchivePodsTest {
   private ZookeeperBackupSchedule schedule(String storage) {
     return Serialization.unmarshal(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackupSchedule
         metadata: {name: nightly, namespace: ns, uid: one}
         spec: {clusterRef: {name: zk}, schedule: "0 1 * * *", continuous: true, logPods: %d, storage: {%s}}

@@ -48,7 +48,7 @@ class RestoreCheckSchedulerTest {
   private final ZookeeperRestore restore =
       Serialization.unmarshal(
           """
-          apiVersion: zookeeper.quorate.dev/v1alpha1
+          apiVersion: zookeeper.quorate.dev/v1beta1
           kind: ZookeeperRestore
           metadata: {name: drill, namespace: ns, uid: one, creationTimestamp: '%s'}
           spec: {clusterRef: {name: zk}, mode: Check, storage: {s3: {bucket: backups}}}

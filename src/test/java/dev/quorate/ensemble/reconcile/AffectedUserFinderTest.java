@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @EnableKubernetesMockClient(https = false)
 class AffectedUserFinderTest {
   private static final String USERS =
-      "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/%s/zookeeperusers";
+      "/apis/zookeeper.quorate.dev/v1beta1/namespaces/%s/zookeeperusers";
   private static final String REQUIRED = "tls: {clients: Required}";
 
   private KubernetesMockServer server;
@@ -32,10 +32,10 @@ class AffectedUserFinderTest {
   void stubUserLists() {
     var list =
         """
-        {"items": [{"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperUser",
+        {"items": [{"apiVersion": "zookeeper.quorate.dev/v1beta1", "kind": "ZookeeperUser",
           "metadata": {"name": "orders", "namespace": "ns"},
           "spec": {"clusterRef": {"name": "zk"}}, "status": {"identity": "x509:CN=orders"}},
-          {"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperUser",
+          {"apiVersion": "zookeeper.quorate.dev/v1beta1", "kind": "ZookeeperUser",
           "metadata": {"name": "kafka", "namespace": "ns"},
           "spec": {"clusterRef": {"name": "zk"}}, "status": {"identity": "sasl:kafka.ns"}}]}
         """;
@@ -106,7 +106,7 @@ class AffectedUserFinderTest {
   void onlyUsersOfAdmittedNamespacesCount() {
     var list =
         """
-        {"items": [{"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperUser",
+        {"items": [{"apiVersion": "zookeeper.quorate.dev/v1beta1", "kind": "ZookeeperUser",
           "metadata": {"name": "reports", "namespace": "bi"}, "status": {"identity": "digest:reports.bi"},
           "spec": {"clusterRef": {"name": "zk", "namespace": "ns"}}}]}
         """;

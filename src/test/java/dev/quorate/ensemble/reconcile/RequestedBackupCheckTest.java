@@ -23,7 +23,7 @@ class RequestedBackupCheckTest {
   private static ZookeeperCluster clusterRequestingRestore(String restoreFrom) {
     return Serialization.unmarshal(
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata:
           name: zk
@@ -40,7 +40,7 @@ class RequestedBackupCheckTest {
         .resource(
             Serialization.unmarshal(
                 """
-                apiVersion: zookeeper.quorate.dev/v1alpha1
+                apiVersion: zookeeper.quorate.dev/v1beta1
                 kind: ZookeeperBackup
                 metadata: {name: nightly, namespace: ns}
                 spec: {clusterRef: {name: zk}, storage: {claimName: backups}}

@@ -48,7 +48,7 @@ class MalformedSpecTest {
   void specThatIsNotAnObjectIsRejected() {
     var cluster =
         Serialization.unmarshal(
-            "apiVersion: zookeeper.quorate.dev/v1alpha1\nkind: ZookeeperCluster\n"
+            "apiVersion: zookeeper.quorate.dev/v1beta1\nkind: ZookeeperCluster\n"
                 + "metadata: {name: zk}\nspec: nonsense\nstatus: {conditions: 3}",
             ZookeeperCluster.class);
 

@@ -23,7 +23,7 @@ final class ValidationFixture {
 
   static ZookeeperCluster cluster(String spec) {
     return Serialization.unmarshal(
-        "apiVersion: zookeeper.quorate.dev/v1alpha1\nkind: ZookeeperCluster\n"
+        "apiVersion: zookeeper.quorate.dev/v1beta1\nkind: ZookeeperCluster\n"
             + "metadata: {name: zk, namespace: ns, uid: u, generation: 1}\nspec:\n"
             + spec.indent(2),
         ZookeeperCluster.class);

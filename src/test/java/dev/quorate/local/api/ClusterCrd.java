@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class ClusterCrd {
   /** The API path of the ZookeeperClusters in the test's namespace. */
   static final String CLUSTERS_PATH =
-      "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/@/zookeeperclusters";
+      "/apis/zookeeper.quorate.dev/v1beta1/namespaces/@/zookeeperclusters";
 
   private static final Path CRD_FILE = Path.of("crds/zookeeperclusters.zookeeper.quorate.dev.yaml");
   private static final String CRD_PATH =

@@ -29,7 +29,7 @@ class CrdUpgradeConformanceTest {
   private static final String CRD_PATH =
       "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/zookeeperclusters." + GROUP;
   private static final String CLUSTER_PATH =
-      "/apis/" + GROUP + "/v1alpha1/namespaces/@/zookeeperclusters/zk";
+      "/apis/" + GROUP + "/v1beta1/namespaces/@/zookeeperclusters/zk";
   private static final String EMPTY_POLICY = "networkPolicy: {}";
 
   @RegisterExtension static final ApiUnderTest api = new ApiUnderTest();
@@ -103,7 +103,7 @@ class CrdUpgradeConformanceTest {
             CLUSTER_PATH.replace("/zk", "/" + name) + query,
             "user",
             """
-            apiVersion: %s/v1alpha1
+            apiVersion: %s/v1beta1
             kind: ZookeeperCluster
             metadata: {name: %s}
             spec: {%s, storage: {data: {size: 10Gi}}}
@@ -128,7 +128,7 @@ class CrdUpgradeConformanceTest {
             path,
             "user",
             """
-            apiVersion: %s/v1alpha1
+            apiVersion: %s/v1beta1
             kind: ZookeeperCluster
             metadata: {name: templated}
             spec:
@@ -156,7 +156,7 @@ class CrdUpgradeConformanceTest {
             CLUSTER_PATH,
             "user",
             """
-            apiVersion: %s/v1alpha1
+            apiVersion: %s/v1beta1
             kind: ZookeeperCluster
             metadata: {name: zk}
             spec: {config: %s, storage: {data: {size: 10Gi}}}

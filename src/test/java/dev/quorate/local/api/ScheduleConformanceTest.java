@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScheduleConformanceTest {
   private static final String CRD_NAME = "zookeeperbackupschedules.zookeeper.quorate.dev";
   private static final String SCHEDULES_PATH =
-      "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/@/zookeeperbackupschedules";
+      "/apis/zookeeper.quorate.dev/v1beta1/namespaces/@/zookeeperbackupschedules";
 
   @RegisterExtension static final ApiUnderTest api = new ApiUnderTest();
 
@@ -43,7 +43,7 @@ class ScheduleConformanceTest {
     return api.create(
         SCHEDULES_PATH,
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperBackupSchedule
         metadata: {name: nightly}
         spec: {clusterRef: {name: zk}, schedule: "%s", storage: {claimName: backups}}

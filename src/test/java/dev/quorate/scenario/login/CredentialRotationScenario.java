@@ -79,7 +79,7 @@ public final class CredentialRotationScenario implements AutoCloseable {
               protect: Everything
             """)
         .map(resource ->
-            "apiVersion: zookeeper.quorate.dev/v1alpha1\n" + resource.formatted(namespace))
+            "apiVersion: zookeeper.quorate.dev/v1beta1\n" + resource.formatted(namespace))
         .toList();
   }
 

@@ -134,7 +134,7 @@ final class AnnotationAdmissionPolicy {
   private static Violation operatorViolation(AnnotationRule annotationRule) {
     var cluster =
         Serialization.unmarshal(
-            "apiVersion: zookeeper.quorate.dev/v1alpha1\nkind: ZookeeperCluster\nmetadata: {name: %s, %s}"
+            "apiVersion: zookeeper.quorate.dev/v1beta1\nkind: ZookeeperCluster\nmetadata: {name: %s, %s}"
                 .formatted(NAME_PLACEHOLDER, annotationRule.invalidExample()),
             ZookeeperCluster.class);
     var validationResult =

@@ -2,17 +2,19 @@ package dev.quorate.api.crd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.model.ApiVersions;
 import java.util.function.Consumer;
 
 /**
  * Turns a generated CRD into the shipped CRD with all served versions. Each version needs the whole
  * schema, and all versions together must fit into one annotation. CEL rules are therefore minified,
- * and only the preferred version has descriptions.
+ * and only the storage version has descriptions.
  */
 final class ServedVersions {
   private static final String SCHEMA = "/schema/openAPIV3Schema";
   private static final String DESCRIPTION = "description";
+
+  /** Stored objects and Helm releases name this version. */
+  private static final String DEPRECATED_VERSION = "v1alpha1";
 
   private ServedVersions() {}
 
@@ -27,15 +29,16 @@ final class ServedVersions {
     var stored = (ObjectNode) versions.get(0);
     forEachSchema(stored.at(SCHEMA), ServedVersions::minifyRules);
     DescriptionDeduplicator.shorten(stored.at(SCHEMA + "/properties/spec"));
-    versions.insert(0, stored.deepCopy().put("name", ApiVersions.PREFERRED).put("storage", false));
+    var deprecated = stored.deepCopy().put("name", DEPRECATED_VERSION);
+    versions.add(deprecated.put("storage", false).put("deprecated", true));
 
-    var root = (ObjectNode) stored.at(SCHEMA);
+    var root = (ObjectNode) deprecated.at(SCHEMA);
     var description = root.path(DESCRIPTION).asText();
     forEachSchema(root, schema -> schema.remove(DESCRIPTION));
     root.put(
         DESCRIPTION,
         "%s This version has the same fields as %s; see that version for their descriptions."
-            .formatted(description, ApiVersions.PREFERRED));
+            .formatted(description, stored.path("name").asText()));
     return crd;
   }
 

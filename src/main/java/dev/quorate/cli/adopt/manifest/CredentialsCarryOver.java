@@ -2,14 +2,14 @@ package dev.quorate.cli.adopt.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.adopt.source.SourceCredentials;
 import dev.quorate.ensemble.validation.context.VersionTable;
-import dev.quorate.model.ApiVersions;
-import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import dev.quorate.model.ServerLine;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,7 +127,7 @@ public final class CredentialsCarryOver {
   static Map<String, Object> manifest(
       String kind, String name, AdoptionMode mode, Map<String, Object> spec) {
     Map<String, Object> manifest = new LinkedHashMap<>();
-    manifest.put("apiVersion", Labels.GROUP + "/" + ApiVersions.PREFERRED);
+    manifest.put("apiVersion", HasMetadata.getApiVersion(ZookeeperCluster.class));
     manifest.put("kind", kind);
     manifest.put("metadata", new TreeMap<>(Map.of("name", name, "namespace", mode.namespace())));
     manifest.put("spec", spec);

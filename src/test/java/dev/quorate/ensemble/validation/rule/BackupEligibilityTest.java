@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupEligibilityTest {
   private static final String BACKUP =
       """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
+      apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperBackup
       metadata: {name: nightly, namespace: ns}
       spec: {clusterRef: {name: zk}, storage: {s3: {bucket: backups, kmsKeyId: alias/zk}, pod: {serviceAccountName: backups}}}
@@ -49,7 +49,7 @@ class BackupEligibilityTest {
     var backup = Serialization.unmarshal(backupYaml, ZookeeperBackup.class);
     var yaml =
         """
-        apiVersion: zookeeper.quorate.dev/v1alpha1
+        apiVersion: zookeeper.quorate.dev/v1beta1
         kind: ZookeeperCluster
         metadata: {name: zk, namespace: ns}
         spec: {restoreFrom: {storage: {%s}}}
