@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
 import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
@@ -81,6 +82,7 @@ record WarmUp(
         ServerIdMapping.DEFAULT,
         SourceEnsembleFacts.NONE,
         StableAddressFacts.DISABLED,
-        AuthFacts.NONE);
+        AuthFacts.NONE,
+        RecordedFacts.NONE);
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.simulation;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.execute.PlanExecutor;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
@@ -338,7 +339,13 @@ final class SimOperator {
                     .map(Lineage::markerOf)
                     .map(SimAdministrator::parse));
     var ensemble = specFacts(seen.spec(), effective).ensemble();
-    Plan plan = planner.plan(ensemble, simUser.state(state), changeSlot(seen), dryRun(seen));
+    Plan plan =
+        planner.plan(
+            ensemble,
+            simUser.state(state),
+            changeSlot(seen),
+            RecentObservations.NONE,
+            dryRun(seen));
     simUser.observe(plan);
     List<Action> actions = new ArrayList<>(plan.actions());
     if (disabled.contains(Safeguard.RECORDED_BEFORE_VOTE)) {
@@ -381,10 +388,10 @@ final class SimOperator {
         : ChangeSlot.granted();
   }
 
-  private static RecentObservations dryRun(SimState state) {
+  private static AdmissionResults dryRun(SimState state) {
     return state.has(Option.NEW_POD_REJECTED)
-        ? RecentObservations.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "simulated"))
-        : RecentObservations.NONE;
+        ? AdmissionResults.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "simulated"))
+        : AdmissionResults.NONE;
   }
 
   private static Request annotation(NewHistoryRequest request, Instant now) {

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.PodFacts.Placement;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
 import dev.quorate.ensemble.state.StableAddressFacts;
@@ -122,7 +123,8 @@ record SimStateCollector(
         ServerIdMapping.DEFAULT,
         SourceEnsembleFacts.NONE,
         StableAddressFacts.DISABLED,
-        AuthFacts.NONE);
+        AuthFacts.NONE,
+        RecordedFacts.NONE);
   }
 
   private SortedMap<MemberId, ObservedMember> members(

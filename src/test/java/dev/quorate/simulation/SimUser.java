@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.PendingSteps;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.testing.Ensembles;
 import java.util.ArrayList;
@@ -65,7 +66,8 @@ class SimUser {
           state.numbering(),
           state.source(),
           state.podNames(),
-          state.auth());
+          state.auth(),
+          RecordedFacts.NONE);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.ServerFacts.LogDirectory;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
@@ -422,7 +423,8 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
         ServerIdMapping.DEFAULT,
         SourceEnsembleFacts.NONE,
         podNames,
-        AuthFacts.NONE);
+        AuthFacts.NONE,
+        RecordedFacts.NONE);
   }
 
   @Override

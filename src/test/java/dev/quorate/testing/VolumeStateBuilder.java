@@ -1,6 +1,7 @@
 package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
@@ -205,7 +206,8 @@ public final class VolumeStateBuilder {
         state.numbering(),
         state.source(),
         state.podNames(),
-        state.auth());
+        state.auth(),
+        RecordedFacts.NONE);
   }
 
   private static StatefulSetFacts withVolumes(

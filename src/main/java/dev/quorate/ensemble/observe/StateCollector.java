@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
@@ -183,7 +184,8 @@ public final class StateCollector {
         resourceNames.serverIdMapping(),
         source,
         stableAddressReader.read(resourceNames, live, pods),
-        AuthFacts.NONE);
+        AuthFacts.NONE,
+        RecordedFacts.NONE);
   }
 
   /**

@@ -50,7 +50,7 @@ public record PendingTemplate(
     return of(input, id.role())
         .filter(PendingTemplate::mayBeHeld)
         .filter(change ->
-            input.recent().podRejection().isPresent()
+            input.admission().podRejection().isPresent()
                 || !new ReturningMember(change, input.state().member(id)).isOverdue())
         .isPresent();
   }
@@ -124,7 +124,7 @@ public record PendingTemplate(
     return input.ensemble().approval().required()
         || rollout.paused()
         || !rollout.windows().isOpen(input.state().now())
-        || input.recent().podRejection().isPresent()
+        || input.admission().podRejection().isPresent()
         || mayLockOutClients();
   }
 

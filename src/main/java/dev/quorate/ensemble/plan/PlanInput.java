@@ -40,14 +40,15 @@ public record PlanInput(
     DesiredResources desired,
     SortedMap<MemberId, MemberHealth> health,
     ChangeSlot slot,
-    RecentObservations recent) {
+    RecentObservations recent,
+    AdmissionResults admission) {
 
   /** Adds the recorded inputs of earlier revisions, which explain why their pods restart. */
   public PlanInput {
-    if (!recent.revisionInputs().isEmpty()) {
+    var recorded = state.recorded().revisionInputs();
+    if (!recorded.isEmpty()) {
       desired =
-          desired.withRevisions(
-              desired.revisions().withRecorded(recent.revisionInputs(), revisionsInUse(state)));
+          desired.withRevisions(desired.revisions().withRecorded(recorded, revisionsInUse(state)));
     }
   }
 
@@ -62,7 +63,7 @@ public record PlanInput(
   /** Returns a copy with a different topology and different objects to apply. */
   public PlanInput with(Topology newTopology, DesiredResources newDesired) {
     return new PlanInput(
-        ensemble, state, formationState, newTopology, newDesired, health, slot, recent);
+        ensemble, state, formationState, newTopology, newDesired, health, slot, recent, admission);
   }
 
   public boolean runsDesiredRevision(ObservedMember member) {

@@ -42,7 +42,7 @@ record ReturningMember(PendingTemplate change, ObservedMember member) {
    * what the pod needs.
    */
   boolean isRejected() {
-    return !change.input().recent().endedDenials().contains(member.id())
+    return !change.input().admission().endedDenials().contains(member.id())
         && member
             .podDenial()
             .filter(message -> !message.contains("exceeded quota") || mayNeedLessQuota())

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.DecisionTrail;
@@ -84,6 +85,12 @@ public final class Planner {
     return plan(ensemble, state, ChangeSlot.granted(), RecentObservations.NONE);
   }
 
+  /** Plans without the result of a dry run. */
+  public Plan plan(
+      Ensemble ensemble, ObservedState state, ChangeSlot slot, RecentObservations recent) {
+    return plan(ensemble, state, slot, recent, AdmissionResults.NONE);
+  }
+
   /**
    * Plans the next step.
    *
@@ -91,8 +98,12 @@ public final class Planner {
    * @param recent what earlier reconciliations and samples have shown, such as a recent election
    */
   public Plan plan(
-      Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
-    return planNextStep(requested, state, slot, recent)
+      Ensemble requested,
+      ObservedState state,
+      ChangeSlot slot,
+      RecentObservations recent,
+      AdmissionResults admission) {
+    return planNextStep(requested, state, slot, recent, admission)
         .withProblems(findNotices(requested, state))
         .withProblems(UnscheduledSurvivor.findNotice(requested, state).stream().toList());
   }
@@ -108,7 +119,11 @@ public final class Planner {
   }
 
   private Plan planNextStep(
-      Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
+      Ensemble requested,
+      ObservedState state,
+      ChangeSlot slot,
+      RecentObservations recent,
+      AdmissionResults admission) {
     var ensemble = LogFileSizes.forCurrentVolumes(withTemporaryThirdVoter(requested, state), state);
     var formationState = FormationState.of(ensemble, state);
     var records =
@@ -125,7 +140,7 @@ public final class Planner {
     if (earlyPlan.isPresent()) {
       return earlyPlan.get().withProblems(findMissingWhilePaused(builder));
     }
-    var input = input(builder, slot, recent);
+    var input = input(builder, slot, recent, admission);
     return DecisionOrder.failedPrecondition(input)
         .map(failure -> planAfterFailure(input, failure, builder))
         .orElseGet(() -> toPlan(evaluation.evaluate(input), builder));
@@ -133,8 +148,7 @@ public final class Planner {
 
   private List<Blocker> findMissingWhilePaused(PlanBuilder builder) {
     return builder.ensemble().paused() && runsEnsemble(builder)
-        ? new MissingObjects(input(builder, ChangeSlot.granted(), RecentObservations.NONE))
-            .findWhilePaused()
+        ? new MissingObjects(input(builder, RecentObservations.NONE)).findWhilePaused()
         : List.of();
   }
 
@@ -177,7 +191,7 @@ public final class Planner {
               .withProblems(findNotices(accepted, state))
               .withProblems(findMissingWhilePaused(builder)));
     }
-    var input = input(builder, ChangeSlot.granted(), recent);
+    var input = input(builder, recent);
     boolean pausesEvictions =
         EvictionPause.findReason(input, RuleResult.notApplicable(), recent).isPresent();
     var plan = builder.buildUpkeep(pausesEvictions ? withoutEvictions(input) : input, rejection);
@@ -251,7 +265,13 @@ public final class Planner {
         : desired;
   }
 
-  private PlanInput input(PlanBuilder builder, ChangeSlot slot, RecentObservations recent) {
+  /** Returns the input of a plan that disturbs no member. */
+  private PlanInput input(PlanBuilder builder, RecentObservations recent) {
+    return input(builder, ChangeSlot.granted(), recent, AdmissionResults.NONE);
+  }
+
+  private PlanInput input(
+      PlanBuilder builder, ChangeSlot slot, RecentObservations recent, AdmissionResults admission) {
     var topology = builder.topology().orElseThrow();
     return new PlanInput(
         builder.ensemble(),
@@ -261,6 +281,7 @@ public final class Planner {
         render.apply(builder.ensemble(), topology),
         builder.health(),
         slot,
-        recent);
+        recent,
+        admission);
   }
 }

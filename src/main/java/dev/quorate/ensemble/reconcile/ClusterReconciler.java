@@ -9,6 +9,7 @@ import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.LeaderHistory;
 import dev.quorate.ensemble.status.ReconcileSummary;
@@ -176,18 +177,20 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
 
     // 1. Observe the Kubernetes objects and the members, and record new destructive requests.
     var request = ObservationRequestReader.read(cluster, resourceNames, previousStatus);
-    var observation = components.stateCollector().collect(resourceNames, request, context);
-    var store = new RequestStore(context.getClient(), cluster, resourceNames, observation);
+    var collected = components.stateCollector().collect(resourceNames, request, context);
+    var store = new RequestStore(context.getClient(), cluster, resourceNames, collected);
     var requests = new RequestStep(store, components.events());
     if (!requests.update()) {
       return ReconcileGuard.retrySoon();
     }
+    var revisionInputs = AcceptedSpec.of(cluster, resourceNames, collected).revisionInputs();
+    var observation =
+        collected.withRecorded(new RecordedFacts(requests.isRecovering(), revisionInputs));
 
     // 2. Validate the spec. For a rejected spec, the upkeep replaces the next two steps.
     var resource = requests.effectiveResource();
     var recent =
         recentObservations(cluster, previousStatus, diagnosis, observation.state())
-            .withRecovering(requests.isRecovering())
             .withNeedForAccessRules(
                 accessRules.areNeeded(ResourceID.fromResource(cluster), observation));
     var upkeep =

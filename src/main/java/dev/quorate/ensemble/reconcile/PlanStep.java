@@ -2,6 +2,7 @@ package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.observe.Observation;
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.Plan;
@@ -34,10 +35,10 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
       RequestStep requests,
       Context<ZookeeperCluster> context) {
     var state = observation.state();
-    var known =
-        recent.withRevisionInputs(
-            AcceptedSpec.of(cluster, ensemble.names(), observation).revisionInputs());
-    var plan = planWithDryRuns(cluster, ensemble, observation, known, context.getClient());
+
+    var plan =
+        planWithDryRuns(
+            cluster, ensemble, observation, recent, AdmissionResults.NONE, context.getClient());
     // A request that discards data must be on record before the plan acts on it (I14).
     var checked =
         requests
@@ -63,34 +64,40 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
       Ensemble ensemble,
       Observation observation,
       RecentObservations recent,
+      AdmissionResults admission,
       KubernetesClient client) {
     var id = ResourceID.fromResource(cluster);
     var names = ensemble.names();
     var state = observation.state();
     var objects = observation.objects();
-    var plan = runPlanner(id, ensemble, state, recent);
+    var plan = runPlanner(id, ensemble, state, recent, admission);
     // A working pod must not be replaced with one that the API server would reject.
     var rejection = admissionCheck.findBlocker(cluster, names, plan, state, objects::get, client);
     if (rejection.isPresent()) {
-      return runPlanner(id, ensemble, state, recent.withPodRejection(rejection.get()));
+      return runPlanner(id, ensemble, state, recent, admission.withPodRejection(rejection.get()));
     }
     // After the new pod's dry run, so that a denial which ends between the two releases nothing.
     var ended =
         PodAdmissionCheck.findEndedDenials(cluster, names, plan, state, objects::get, client);
-    return recent.endedDenials().containsAll(ended)
+    return admission.endedDenials().containsAll(ended)
         ? plan
-        : planWithDryRuns(cluster, ensemble, observation, recent.withEndedDenials(ended), client);
+        : planWithDryRuns(
+            cluster, ensemble, observation, recent, admission.withEndedDenials(ended), client);
   }
 
   /**
    * An ensemble requests a slot only if it could use it immediately, and then plans again with it.
    */
   private Plan runPlanner(
-      ResourceID id, Ensemble ensemble, ObservedState state, RecentObservations recent) {
+      ResourceID id,
+      Ensemble ensemble,
+      ObservedState state,
+      RecentObservations recent,
+      AdmissionResults admission) {
     try {
-      var plan = planner.plan(ensemble, state, slots.current(id), recent);
+      var plan = planner.plan(ensemble, state, slots.current(id), recent, admission);
       return plan.waitsForChangeSlot()
-          ? planner.plan(ensemble, state, slots.tryAcquire(id), recent)
+          ? planner.plan(ensemble, state, slots.tryAcquire(id), recent, admission)
           : plan;
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("planning failed with an unexpected error");

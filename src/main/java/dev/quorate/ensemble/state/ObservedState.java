@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param tls the state of certificates and of plaintext clients
  * @param members every member that has a pod or a PVC, or is configured
  * @param numbering how pod ordinals map to member IDs
+ * @param recorded what earlier reconciliations have recorded about requests and revisions
  */
 public record ObservedState(
     Instant now,
@@ -53,7 +54,8 @@ public record ObservedState(
     ServerIdMapping numbering,
     SourceEnsembleFacts source,
     StableAddressFacts podNames,
-    AuthFacts auth) {
+    AuthFacts auth,
+    RecordedFacts recorded) {
 
   public ObservedState {
     objects = List.copyOf(objects);
@@ -69,7 +71,7 @@ public record ObservedState(
   public ObservedState withoutVolatileFields() {
     SortedMap<MemberId, ObservedMember> stableMembers = new TreeMap<>();
     members.forEach((id, member) -> stableMembers.put(id, member.withoutVolatileFields()));
-    return copyWith(Instant.EPOCH, stableMembers, quorum, source.withoutVolatileFields(), auth);
+    return copyWith(Instant.EPOCH, stableMembers, quorum, source.withoutVolatileFields(), auth, recorded);
   }
 
   /**
@@ -94,11 +96,15 @@ public record ObservedState(
         (id, member) -> sourceResults.containsKey(id) ? members.get(id) : member);
     var view =
         QuorumView.of(resourceNames, updatedMembers.values(), externalFollowing, updatedSource);
-    return copyWith(time, updatedMembers, view, updatedSource, auth);
+    return copyWith(time, updatedMembers, view, updatedSource, auth, recorded);
   }
 
   public ObservedState withAuth(AuthFacts facts) {
-    return copyWith(now, members, quorum, source, facts);
+    return copyWith(now, members, quorum, source, facts, recorded);
+  }
+
+  public ObservedState withRecorded(RecordedFacts facts) {
+    return copyWith(now, members, quorum, source, auth, facts);
   }
 
   private ObservedState copyWith(
@@ -106,7 +112,8 @@ public record ObservedState(
       SortedMap<MemberId, ObservedMember> members,
       QuorumView quorum,
       SourceEnsembleFacts source,
-      AuthFacts auth) {
+      AuthFacts auth,
+      RecordedFacts recorded) {
     return new ObservedState(
         now,
         objects,
@@ -121,7 +128,8 @@ public record ObservedState(
         numbering,
         source,
         podNames,
-        auth);
+        auth,
+        recorded);
   }
 
   /** Finds an object among those with a name that the cluster needs. */

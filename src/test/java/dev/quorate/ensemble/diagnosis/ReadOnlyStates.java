@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
@@ -51,6 +52,7 @@ final class ReadOnlyStates {
         ServerIdMapping.DEFAULT,
         SourceEnsembleFacts.NONE,
         StableAddressFacts.DISABLED,
-        AuthFacts.NONE);
+        AuthFacts.NONE,
+        RecordedFacts.NONE);
   }
 }

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JoinQueue;
@@ -172,10 +173,10 @@ class JoinQueueTest {
   @Test
   void recoveryOutsideTheWindowCreatesOnlyThePodsThatMayJoin() {
     var state = ObservedStates.healthy(1).revision(PlannerFixture.revisions(FIVE).voters()).build();
-    var recovering = RecentObservations.NONE.withRecovering(true);
+    var recovering = state.withRecorded(new RecordedFacts(true, Map.of()));
 
-    assertThat(steps.nextSteps(FIVE, state, recovering)).containsExactly("make 5 pods");
-    assertThat(steps.nextSteps(Ensembles.of(5).windows(CLOSED).build(), state, recovering))
+    assertThat(steps.nextSteps(FIVE, recovering)).containsExactly("make 5 pods");
+    assertThat(steps.nextSteps(Ensembles.of(5).windows(CLOSED).build(), recovering))
         .containsExactly("make 3 pods");
   }
 

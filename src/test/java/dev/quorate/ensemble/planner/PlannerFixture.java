@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
@@ -82,6 +83,10 @@ public final class PlannerFixture {
     return planner.plan(ensemble, state, slot, recent);
   }
 
+  Plan plan(Ensemble ensemble, ObservedState state, ChangeSlot slot, AdmissionResults admission) {
+    return planner.plan(ensemble, state, slot, RecentObservations.NONE, admission);
+  }
+
   /**
    * Describes the disruptive actions and the blockers, after setting all pods to the desired
    * revision.
@@ -101,6 +106,10 @@ public final class PlannerFixture {
 
   List<String> nextSteps(Ensemble ensemble, ObservedState state, RecentObservations recent) {
     return describeSteps(plan(ensemble, state, recent));
+  }
+
+  List<String> nextSteps(Ensemble ensemble, ObservedState state, AdmissionResults admission) {
+    return describeSteps(plan(ensemble, state, ChangeSlot.granted(), admission));
   }
 
   /** Like {@link #nextSteps}, after a first reconciliation has stored its member records. */

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PodReplacement;
-import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Tests which steps wait while the API server would reject a member's new pod. */
 class PodAdmissionGateTest {
   private static final Ensemble THREE = Ensembles.three();
-  private static final RecentObservations REJECTED =
-      RecentObservations.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "no"));
+  private static final AdmissionResults REJECTED =
+      AdmissionResults.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "no"));
 
   private final PlannerFixture steps = new PlannerFixture();
 

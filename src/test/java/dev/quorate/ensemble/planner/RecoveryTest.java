@@ -3,8 +3,8 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.QuorumConfig;
@@ -14,6 +14,7 @@ import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.RestoreTrials;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -195,7 +196,7 @@ class RecoveryTest {
     var ensemble = Ensembles.of(3).requireApproval().build();
     var state = restoredAlone().revision(PlannerFixture.revisions(ensemble).voters()).build();
 
-    assertThat(steps.nextSteps(ensemble, state, RecentObservations.NONE.withRecovering(true)))
+    assertThat(steps.nextSteps(ensemble, state.withRecorded(new RecordedFacts(true, Map.of()))))
         .containsExactly("make 3 pods");
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.Cost;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RevisionInputs;
@@ -39,8 +39,7 @@ class RestartCauseTest {
   private Plan reconcile(Ensembles spec) {
     var plan =
         new PlannerFixture()
-            .plan(
-                spec.build(), states.build(), RecentObservations.NONE.withRevisionInputs(recorded));
+            .plan(spec.build(), states.build().withRecorded(new RecordedFacts(false, recorded)));
     recorded = plan.revisions().orElseThrow().inputs();
     return plan;
   }

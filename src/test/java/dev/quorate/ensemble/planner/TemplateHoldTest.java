@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MaintenanceWindow;
@@ -62,11 +63,11 @@ class TemplateHoldTest {
           this == CONCURRENT_CHANGES
               ? new ChangeSlot.Queued(1, List.of("ns/other"), true)
               : ChangeSlot.granted();
-      var recent =
+      var admission =
           this == REJECTED_DRY_RUN
-              ? RecentObservations.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "no"))
-              : RecentObservations.NONE;
-      return new PlannerFixture().plan(addTo(spec).build(), states.build(), slot, recent);
+              ? AdmissionResults.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "no"))
+              : AdmissionResults.NONE;
+      return new PlannerFixture().plan(addTo(spec).build(), states.build(), slot, admission);
     }
 
     private Ensembles addTo(Ensembles spec) {
@@ -271,9 +272,11 @@ class TemplateHoldTest {
   @Test
   void denialThatADryRunDoesNotConfirmReleasesNothing() {
     var states = warned(running(3).podMissing(1), "FailedCreate", "pods \"zk-0\" is forbidden");
-    var ended = RecentObservations.NONE.withEndedDenials(Set.of(new MemberId(1)));
+    var ended = AdmissionResults.NONE.withEndedDenials(Set.of(new MemberId(1)));
 
-    assertHeld(planner.plan(changed(3).requireApproval().build(), states.build(), ended));
+    assertHeld(
+        planner.plan(
+            changed(3).requireApproval().build(), states.build(), ChangeSlot.granted(), ended));
   }
 
   @Test
@@ -310,9 +313,9 @@ class TemplateHoldTest {
   @ParameterizedTest
   @EnumSource(names = {"APPROVAL", "WINDOW", "PAUSE"})
   void votersRejoinAfterARecoveryWithoutTheHeldChange(Hold hold) {
-    var recovering = RecentObservations.NONE.withRecovering(true);
+    var recovering = running(1).build().withRecorded(new RecordedFacts(true, Map.of()));
 
-    var plan = planner.plan(hold.addTo(changed(3)).build(), running(1).build(), recovering);
+    var plan = planner.plan(hold.addTo(changed(3)).build(), recovering);
 
     assertThat(plan.actions())
         .filteredOn(Action::isDisruptive)

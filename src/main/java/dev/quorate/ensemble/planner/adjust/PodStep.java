@@ -122,7 +122,7 @@ record PodStep(
     if (held.stream().anyMatch(change -> change.role() == role)) {
       // Only a rejected dry run holds back a template that a restart or new volumes need.
       return input
-          .recent()
+          .admission()
           .podRejection()
           .filter(_ -> restartsForTemplate() || (createsMember() && needsNewStatefulSet()))
           .map(rejection -> new RuleResult.Wait(stage, List.of(rejection)));

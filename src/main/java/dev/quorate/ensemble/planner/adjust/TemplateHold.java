@@ -74,7 +74,7 @@ public final class TemplateHold {
 
   /** Returns empty if the change stays held. A rejected dry run prevents every release. */
   private static Optional<Release> findRelease(PendingTemplate change, Optional<PodStep> step) {
-    if (change.input().recent().podRejection().isPresent()) {
+    if (change.input().admission().podRejection().isPresent()) {
       return Optional.empty();
     }
     return Stream.of(Release.values())
@@ -135,7 +135,7 @@ public final class TemplateHold {
   private static Optional<Blocker> findBlocker(PendingTemplate change) {
     var input = change.input();
     return change.mayBeHeldWithASlot()
-        ? input.recent().podRejection()
+        ? input.admission().podRejection()
         : ChangeSlotGate.findBlocker(input).map(DisruptionBlocker::blocker);
   }
 }

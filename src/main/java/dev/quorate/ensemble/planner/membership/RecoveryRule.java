@@ -158,7 +158,7 @@ public final class RecoveryRule implements PlanningRule {
 
   /** Whether a recovery or restore has left one voter, and the spec asks for more. */
   public static boolean awaitsSecondVoter(PlanInput input) {
-    return (input.recent().isRecovering() || input.topology().data().awaitsSecondVoter())
+    return (input.state().recorded().isRecovering() || input.topology().data().awaitsSecondVoter())
         && input.ensemble().voters() > 1
         && input.committedConfig().voters().size() == 1;
   }

@@ -21,7 +21,7 @@ public final class PodAdmissionGate {
   public static Optional<DisruptionBlocker> findBlocker(
       PlanInput input, RuleResult.Disrupt disruption) {
     return input
-        .recent()
+        .admission()
         .podRejection()
         .filter(_ ->
             PodReplacement.findMember(disruption.stage(), disruption.action(), input.state())

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner.preview;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.AdmissionResults;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.LiveObject;
@@ -9,6 +10,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.health.MemberHealthCheck;
@@ -86,7 +88,8 @@ record SimulatedState(PlanInput input, ObservedState state) {
         input.desired(),
         MemberHealthCheck.ofConfigured(ensemble, state, input.topology().servers()),
         input.slot(),
-        RecentObservations.NONE);
+        RecentObservations.NONE,
+        AdmissionResults.NONE);
   }
 
   SimulatedState afterAction(Action action) {
@@ -260,7 +263,8 @@ record SimulatedState(PlanInput input, ObservedState state) {
             state.numbering(),
             state.source(),
             state.podNames(),
-            state.auth()));
+            state.auth(),
+            RecordedFacts.NONE));
   }
 
   /** A new pod accepts the current password. */

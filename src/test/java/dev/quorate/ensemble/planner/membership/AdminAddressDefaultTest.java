@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.AdminServerAddress;
@@ -66,7 +67,8 @@ class AdminAddressDefaultTest {
         state.numbering(),
         state.source(),
         state.podNames(),
-        state.auth());
+        state.auth(),
+        RecordedFacts.NONE);
   }
 
   @Test

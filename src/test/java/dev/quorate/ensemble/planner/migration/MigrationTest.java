@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
@@ -135,7 +136,8 @@ class MigrationTest {
         FROM_11,
         source,
         s.podNames(),
-        AuthFacts.NONE);
+        AuthFacts.NONE,
+        RecordedFacts.NONE);
   }
 
   private static ObservedState initialState(SourceEnsembleFacts source) {
