@@ -21,4 +21,5 @@ public record ObserversSpec(
     @JsonPropertyDescription(
             "Pod settings of the observers. Replaces all of spec.pod for them. Default:"
                 + " spec.pod.")
+        @Dispensable
         PodSettingsSpec pod) {}

@@ -44,6 +44,7 @@ public record ZookeeperClusterSpec(
                 + " any member has run stays. Default: 3.9.7.")
         @Size(max = 16)
         @Change(Cost.ROLLING_RESTART)
+        @Dispensable
         String version,
     @JsonPropertyDescription(
             "Container image of the members, with a tag or digest. It must contain the"
@@ -61,6 +62,7 @@ public record ZookeeperClusterSpec(
                     + " docker.io/library/zookeeper:3.9.7",
             optionalOldSelf = true)
         @Change(Cost.ROLLING_RESTART)
+        @Dispensable
         String image,
     @JsonPropertyDescription(
             "Number of voters (voting members): 1, 3, 5, 7 or 9. Three voters tolerate one"
@@ -84,10 +86,13 @@ public record ZookeeperClusterSpec(
                 + " keys are reported and ignored. See docs/reference/zoo-cfg.md. Default: none.")
         @Size(max = 100)
         @Change(Cost.ROLLING_RESTART)
+        @Dispensable
         Map<String, String> config,
     @JsonPropertyDescription("Heap size and options of the members' Java virtual machine (JVM).")
+        @Dispensable
         JvmSpec jvm,
     @JsonPropertyDescription("Level and format of the members' logs, which go to standard output.")
+        @Dispensable
         LoggingSpec logging,
     @JsonPropertyDescription("Volumes on which the members store their data. Required.")
         StorageSpec storage,
@@ -115,12 +120,14 @@ public record ZookeeperClusterSpec(
             "Creates a NetworkPolicy that restricts access to the members. Members and the"
                 + " operator's namespace always have access. List at least one peer. Access is not"
                 + " restricted while external servers are part of the ensemble.")
+        @Dispensable
         NetworkPolicySpec networkPolicy,
     @JsonPropertyDescription("Allows ZookeeperUsers and ZookeeperZnodes from other namespaces.")
         ApplicationsSpec applications,
     @JsonPropertyDescription(
             "The backup from which a new ensemble loads its data. For an existing ensemble, it"
                 + " has no effect until you set the annotation zookeeper.quorate.dev/restore.")
+        @Dispensable
         RestoreSpec restoreFrom,
     @JsonPropertyDescription(
             "Takes over a running ensemble of the same name in place, with its volumes. Keep"
@@ -138,16 +145,20 @@ public record ZookeeperClusterSpec(
         @Change(Cost.UNSAFE)
         Integer firstServerId,
     @JsonPropertyDescription("Settings of the members' pods, such as resources and scheduling.")
+        @Dispensable
         PodSettingsSpec pod,
     @JsonPropertyDescription(
             "Labels and annotations of every object that the operator creates for this ensemble,"
                 + " including pods and PVCs. More specific fields, such as pod.labels, win.")
+        @Dispensable
         CommonMetadataSpec commonMetadata,
     @JsonPropertyDescription(
             "Controls when changes are rolled out: pause, canary, maintenance windows and"
                 + " manual approval.")
+        @Dispensable
         RolloutSpec rollout,
     @JsonPropertyDescription("Thresholds of the diagnostic rules, and the performance probe.")
+        @Dispensable
         DiagnosisSpec diagnosis,
     @JsonPropertyDescription(
             "If true, the operator makes no changes or repairs, but still updates the status."

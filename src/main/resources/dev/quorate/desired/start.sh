@@ -20,6 +20,7 @@ shopt -s nullglob
 readonly BAD_ENVIRONMENT=40 FOREIGN_VOLUME=41 BAD_MEMBERSHIP=42 NOBODY_TO_JOIN=43
 readonly NAME_UNRESOLVED=44 WRITE_FAILED=45 BAD_CONFIGURATION=46 DISK_WIPED=47 CONFIRMED_EMPTY=48
 readonly KEPT_DAYS=7 MIN_FREE_PERCENT=10 FIRST_OBSERVER_ID=101
+readonly EMPTY_VOLUME_MARKER='the volume is empty' # The operator looks for this text in exit messages; see MemberExitCode.
 
 say() {
   printf 'quorate: %s\n' "$*"
@@ -156,7 +157,7 @@ find_volume_problem() {
     printf 'unusable %s' "$(foreign_reason "$foreign")"
   elif [[ ! -e $data/version-2 && ! -e $log/version-2 && ! -e $conf ]]; then
     if is_empty; then
-      printf 'wiped %s' "the volume is empty"
+      printf 'wiped %s' "$EMPTY_VOLUME_MARKER"
     else
       printf 'wiped %s' "the volume has only set-aside data"
     fi

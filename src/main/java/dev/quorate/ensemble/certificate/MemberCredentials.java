@@ -36,7 +36,10 @@ public final class MemberCredentials {
   private final Function<String, Optional<Map<String, String>>> secrets;
   private final Map<String, String> current;
   private final SortedMap<String, String> data;
-  private final List<String> problems = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
+
+  /** Why the Secrets that a field of the spec names cannot be used. */
+  private record Problem(String field, String cause) {}
 
   /** Converts the data of one of the user's Secrets to entries of the copy. Both are Base64. */
   private interface Conversion {
@@ -87,7 +90,7 @@ public final class MemberCredentials {
             .kerberos()
             .map(kerberos -> KerberosCredentials.keyVersions(kerberos.principal(), copy.data))
             .orElse(List.of()),
-        copy.problems,
+        copy.describeProblems(),
         copy.data.equals(copy.current) ? List.of() : copy.findRemovedClientCas());
   }
 
@@ -123,7 +126,11 @@ public final class MemberCredentials {
       AuthSettings settings, Function<String, Optional<Map<String, String>>> secrets, Instant now) {
     var copy = new MemberCredentials(secrets, Map.of());
     copy.addAll(settings, now);
-    return copy.problems;
+    return copy.describeProblems();
+  }
+
+  private List<String> describeProblems() {
+    return problems.stream().map(problem -> problem.field() + ": " + problem.cause()).toList();
   }
 
   /**
@@ -131,7 +138,8 @@ public final class MemberCredentials {
    * that the corrected keytab replaces.
    */
   private void revokeAndCheckKeys(KerberosSettings kerberos, String revokeAt) {
-    boolean isUsable = problems.stream().noneMatch(problem -> problem.startsWith(KERBEROS_FIELD));
+    boolean isUsable =
+        problems.stream().noneMatch(problem -> problem.field().equals(KERBEROS_FIELD));
     if (!revokeAt.isBlank() && !revokeAt.equals(SecretData.decode(data, REVOKED_AT).orElse(""))) {
       data.putAll(KerberosCredentials.revokeReplacedKeys(data));
       if (isUsable) {
@@ -156,7 +164,7 @@ public final class MemberCredentials {
               .collect(Collectors.joining()),
           running);
     } catch (GeneralSecurityException e) {
-      problems.add("spec.tls.trustedCAs: " + e.getMessage());
+      problems.add(new Problem("spec.tls.trustedCAs", e.getMessage()));
       keys.forEach(key -> data.compute(key, (_, _) -> current.get(key)));
     }
   }
@@ -222,7 +230,7 @@ public final class MemberCredentials {
   }
 
   private void addProblem(String field, String secret, String cause) {
-    problems.add("%s: Secret %s %s".formatted(field, secret, cause));
+    problems.add(new Problem(field, "Secret %s %s".formatted(secret, cause)));
   }
 
   private void addAllMemberCas(Map<String, String> tlsSecret) {

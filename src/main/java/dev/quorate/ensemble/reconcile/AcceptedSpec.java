@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.api.Dispensable;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.plan.Action;
@@ -18,12 +20,14 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.RevisionInputs;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Records the last spec that passed validation and the preconditions, and finds it again while an
@@ -40,7 +44,11 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
   /** The parts of a resource that decide neither who can connect nor which members exist. */
   private static final Pattern DISPENSABLE =
       Pattern.compile(
-          "(metadata\\.annotations|spec\\.(version|image|config|jvm|logging|commonMetadata|pod|observers\\.pod|rollout|diagnosis|networkPolicy|restoreFrom))\\b");
+          Stream.concat(
+                  Stream.of("metadata.annotations"),
+                  dispensableFields("spec", ZookeeperClusterSpec.class))
+              .map(Pattern::quote)
+              .collect(Collectors.joining("|", "(", ")\\b")));
 
   /** The resource with the accepted spec, and the result of its validation. */
   record Found(ZookeeperCluster resource, ValidationResult.Valid valid) {}
@@ -148,6 +156,15 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
       case ValidationResult.Invalid invalid ->
           validateWithout(invalid.violations(), tree, validator);
     };
+  }
+
+  private static Stream<String> dispensableFields(String path, Class<?> type) {
+    return Stream.of(type.getDeclaredFields())
+        .filter(field -> type.isRecord() && !Modifier.isStatic(field.getModifiers()))
+        .flatMap(field ->
+            field.isAnnotationPresent(Dispensable.class)
+                ? Stream.of(path + "." + field.getName())
+                : dispensableFields(path + "." + field.getName(), field.getType()));
   }
 
   /** Removes a field, or the list that contains it. The keys in its path can contain dots. */

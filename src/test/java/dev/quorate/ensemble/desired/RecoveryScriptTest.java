@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.testing.MemberProcess;
 import dev.quorate.testing.MemberVolume;
 import dev.quorate.testing.ScriptedMember;
@@ -239,7 +240,8 @@ class RecoveryScriptTest extends MemberScriptTestBase {
     recoverFrom(member, "");
     ensemble.setHistory(history);
 
-    assertThat(member.startAndAwaitExit().output()).contains("refused: the volume is empty");
+    assertThat(member.startAndAwaitExit().output())
+        .contains("refused: " + MemberExitCode.EMPTY_VOLUME_MARKER);
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class DataLossCheck {
    */
   private static boolean isEmptyOnlyVoterExit(Exit exit) {
     return exit.code() == MemberExitCode.NOBODY_TO_JOIN.code()
-        && exit.message().contains("the volume is empty");
+        && exit.message().contains(MemberExitCode.EMPTY_VOLUME_MARKER);
   }
 
   private static boolean joinedWithEmptyVolumes(PodFacts pod) {

@@ -32,6 +32,12 @@ public enum MemberExitCode {
   KILLED(137, "killed with SIGKILL, by the kubelet or for lack of memory"),
   TERMINATED(143, "stopped with SIGTERM");
 
+  /**
+   * Marks the exit message of a member that has no data at all. The start script has a constant of
+   * the same name. Running pods keep their script, so this text must not change.
+   */
+  public static final String EMPTY_VOLUME_MARKER = "the volume is empty";
+
   private final int code;
   private final String explanation;
 
