@@ -228,7 +228,6 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 hmtj8bm8p7"
-        zookeeper.quorate.dev/settings: "annotation:zookeeper.quorate.dev/created-for"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"

@@ -232,7 +232,6 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 f8k8bjhfpt"
-        zookeeper.quorate.dev/settings: "annotation:zookeeper.quorate.dev/created-for"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"
@@ -252,7 +251,6 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 gs6p9hkn7g"
-        zookeeper.quorate.dev/settings: "annotation:zookeeper.quorate.dev/created-for"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"

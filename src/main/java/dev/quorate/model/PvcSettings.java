@@ -29,7 +29,8 @@ public record PvcSettings(
 
   /**
    * Reads the recorded settings of a PVC or a PVC template. The class comes from the record,
-   * because an API server without VolumeAttributesClasses drops the field.
+   * because an API server without VolumeAttributesClasses drops the field. The records of earlier
+   * releases also list the origin, which is no setting.
    */
   public static PvcSettings of(PersistentVolumeClaim pvc) {
     var metadata = pvc.getMetadata();
@@ -42,17 +43,6 @@ public record PvcSettings(
                 .filter(key -> !key.equals(Labels.CREATED_FOR))
                 .toList()),
         entries(record, CLASS).stream().findFirst());
-  }
-
-  /**
-   * Returns the annotations of a volumeClaimTemplate. The record also lists the origin, although it
-   * is no setting. After a rollback, an earlier release then replaces the StatefulSet, instead of
-   * failing to remove an annotation from its immutable templates.
-   */
-  public Map<String, String> templateAnnotations(PvcOrigin origin) {
-    var withOrigin = new TreeMap<>(annotations);
-    withOrigin.put(Labels.CREATED_FOR, origin.toAnnotationValue());
-    return new PvcSettings(labels, withOrigin, attributesClass).annotationsWithRecord();
   }
 
   /** Returns the annotations together with the record of these settings. */

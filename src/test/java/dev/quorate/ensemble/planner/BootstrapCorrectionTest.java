@@ -128,13 +128,15 @@ class BootstrapCorrectionTest {
                 && set.getSpec().getVolumeClaimTemplates().equals(List.of(template)));
   }
 
-  /** Earlier releases replace a StatefulSet whose record lists a setting that the spec lacks. */
   @Test
-  void originIsInTheRecordOfSettingsButIsNoSetting() {
+  void originInTheRecordOfAnEarlierReleaseIsNoSetting() {
     var template = MemberVolumes.pvcTemplates(CORRECTED, Role.VOTER).getFirst();
 
-    assertThat(template.getMetadata().getAnnotations())
-        .containsEntry(Labels.SETTINGS, "annotation:" + Labels.CREATED_FOR);
+    template
+        .getMetadata()
+        .getAnnotations()
+        .put(Labels.SETTINGS, "annotation:" + Labels.CREATED_FOR);
+
     assertThat(PvcSettings.of(template)).isEqualTo(PvcSettings.NONE);
   }
 
