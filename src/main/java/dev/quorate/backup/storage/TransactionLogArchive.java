@@ -15,12 +15,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -41,14 +39,6 @@ public record TransactionLogArchive(
           "(?<owner>.+)\\.(?<after>[0-9a-f]{16})\\.(?<last>[0-9a-f]{16})\\.(?<complete>\\d{8}T\\d{6}Z)"
               + "\\.log\\.gz(\\.cms)?");
 
-  /**
-   * Earlier releases uploaded the log files of a server unchanged, without the time up to which
-   * they were complete.
-   */
-  private static final Pattern LEGACY_FILE_NAME =
-      Pattern.compile(
-          "(?<owner>.+)\\.(?<state>[0-9a-f]{16})\\.(?<first>[0-9a-f]{16})\\.log\\.gz(\\.cms)?");
-
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -64,7 +54,7 @@ public record TransactionLogArchive(
    * @param lastZxid the zxid of the last transaction; equal to {@code afterZxid} if the segment is
    *     empty
    * @param completeUntil every transaction up to this time is in this segment or an earlier one;
-   *     null for segments of earlier releases
+   *     null for {@link LegacyLogFiles}
    */
   public record Segment(String name, long afterZxid, long lastZxid, Instant completeUntil) {
     /** Returns whether the segment has no transactions. */
@@ -101,11 +91,14 @@ public record TransactionLogArchive(
   public static Set<String> listArchiveNames(BackupStorageBackend storage, String uid)
       throws IOException {
     return storage.list().stream()
-        .flatMap(name -> Stream.of(SEGMENT_NAME.matcher(name), LEGACY_FILE_NAME.matcher(name)))
-        .filter(Matcher::matches)
-        .map(segment -> segment.group("owner"))
+        .flatMap(file -> findArchiveName(file).stream())
         .filter(archiveName -> archiveName.equals(uid) || archiveName.startsWith(uid + "-"))
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Optional<String> findArchiveName(String file) {
+    var name = SEGMENT_NAME.matcher(file);
+    return name.matches() ? Optional.of(name.group("owner")) : LegacyLogFiles.findArchiveName(file);
   }
 
   /**
@@ -114,20 +107,17 @@ public record TransactionLogArchive(
    */
   public List<Segment> listSegments() throws IOException {
     var segments = new ArrayList<Segment>();
-    var legacyFiles = new TreeMap<String, Matcher>();
-    for (var name : storage.list()) {
+    var files = storage.list();
+    for (var name : files) {
       var segment = SEGMENT_NAME.matcher(name);
-      var file = LEGACY_FILE_NAME.matcher(name);
       if (segment.matches() && segment.group("owner").equals(archiveName)) {
         parseSegment(segment).ifPresent(segments::add);
-      } else if (!segment.matches() && file.matches() && file.group("owner").equals(archiveName)) {
-        legacyFiles.put(file.group("state") + file.group("first"), file);
       }
     }
     segments.sort(Comparator.comparing(Segment::lastZxid, (a, b) -> Long.compareUnsigned(b, a)));
     // Legacy files of one server share their start zxid. The stable sort keeps them in the order in
     // which they were written.
-    segments.addAll(toLegacySegments(List.copyOf(legacyFiles.values())));
+    segments.addAll(LegacyLogFiles.toSegments(files, archiveName));
     segments.sort(Comparator.comparing(Segment::afterZxid, Long::compareUnsigned));
     return List.copyOf(segments);
   }
@@ -144,18 +134,6 @@ public record TransactionLogArchive(
     } catch (DateTimeException _) {
       return Optional.empty();
     }
-  }
-
-  /** Each legacy file ends just before the next file with the same start zxid. */
-  private static List<Segment> toLegacySegments(List<Matcher> names) {
-    var segments = new ArrayList<Segment>();
-    for (int i = 0; i < names.size(); i++) {
-      var start = names.get(i).group("state");
-      boolean isLast = i + 1 == names.size() || !names.get(i + 1).group("state").equals(start);
-      long end = isLast ? MAX_ZXID : parseZxid(names.get(i + 1).group("first")) - 1;
-      segments.add(new Segment(names.get(i).group(), parseZxid(start), end, null));
-    }
-    return segments;
   }
 
   private static long parseZxid(String text) {
@@ -273,23 +251,9 @@ public record TransactionLogArchive(
   public void deleteBefore(long zxid, ImmutableFiles immutable) throws IOException {
     var segments = listSegments();
     for (var segment : segments) {
-      if (Long.compareUnsigned(effectiveLastZxid(segment, segments), zxid) <= 0) {
+      if (Long.compareUnsigned(LegacyLogFiles.lastNeededZxid(segment, segments), zxid) <= 0) {
         immutable.deleteUnlessImmutable(storage, segment.name());
       }
     }
-  }
-
-  /**
-   * The last legacy file of a pod has no known end. It is not needed beyond the zxid at which the
-   * next pod started.
-   */
-  private static long effectiveLastZxid(Segment segment, List<Segment> segments) {
-    return segment.lastZxid() != MAX_ZXID
-        ? segment.lastZxid()
-        : segments.stream()
-            .map(Segment::afterZxid)
-            .filter(after -> Long.compareUnsigned(after, segment.afterZxid()) > 0)
-            .findFirst()
-            .orElse(MAX_ZXID);
   }
 }

@@ -32,8 +32,8 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
             memberScripts.files());
     var revisionContents =
         contents(
-            ZooCfg.forRevision(ensemble, security),
-            LogbackXml.forRevision(ensemble.logging()),
+            FrozenRevisionInputs.zooCfg(ensemble, security),
+            FrozenRevisionInputs.logbackXml(ensemble.logging()),
             memberScripts.revisionInputs());
     if (security.auth().servesSasl()) {
       var jaas = AuthConfig.serverSection(ensemble);

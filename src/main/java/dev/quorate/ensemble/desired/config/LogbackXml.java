@@ -66,15 +66,7 @@ final class LogbackXml {
     return document(loggingSettings, loggers(levels) + SNAPSHOT_ERROR_APPENDER);
   }
 
-  /**
-   * Renders only the parts that enter the revision hash, and therefore restart members when they
-   * change (decision 28).
-   */
-  static String forRevision(LoggingSettings loggingSettings) {
-    return document(loggingSettings, loggers(levels(loggingSettings)));
-  }
-
-  private static String document(LoggingSettings loggingSettings, String loggers) {
+  static String document(LoggingSettings loggingSettings, String loggers) {
     return JarResources.text(LogbackXml.class, "logback.xml.txt")
         .formatted(
             escapeXmlText(pattern(loggingSettings.format())), loggers, loggingSettings.level());
@@ -87,7 +79,7 @@ final class LogbackXml {
     };
   }
 
-  private static String loggers(SortedMap<String, LogLevel> levels) {
+  static String loggers(SortedMap<String, LogLevel> levels) {
     return levels.entrySet().stream()
         .map(e ->
             "  <logger name=\"%s\" level=\"%s\"/>\n"
@@ -95,7 +87,7 @@ final class LogbackXml {
         .collect(Collectors.joining());
   }
 
-  private static SortedMap<String, LogLevel> levels(LoggingSettings loggingSettings) {
+  static SortedMap<String, LogLevel> levels(LoggingSettings loggingSettings) {
     var levels = new TreeMap<String, LogLevel>();
     if (loggingSettings.level() == LogLevel.INFO) {
       FOUR_LETTER_WORD_LOGGERS.forEach(logger -> levels.put(logger, LogLevel.WARN));

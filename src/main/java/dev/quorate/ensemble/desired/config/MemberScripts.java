@@ -9,7 +9,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -18,9 +17,7 @@ import java.util.zip.ZipOutputStream;
  * and runs the server, and {@code probe-loop.sh} answers the kubelet's probes.
  *
  * @param files the current scripts, which each member gets with its next pod
- * @param revisionInputs a frozen copy of the first release's scripts, which enters the revision
- *     (the hash whose change restarts members) instead of the current ones. Any change to this copy
- *     restarts every member when the operator is upgraded
+ * @param revisionInputs the scripts of {@link FrozenRevisionInputs}
  * @param extension the jar that members load, as Base64; it does not enter the revision
  */
 public record MemberScripts(
@@ -84,17 +81,13 @@ public record MemberScripts(
             "tools.sh",
             PROBE,
             PROBE_LOOP);
-    return new MemberScripts(
-        readAll(files, name -> name),
-        readAll(List.of(START, PROBE), name -> "counted/" + name + ".txt"),
-        extensionJar());
+    return new MemberScripts(readAll(files), FrozenRevisionInputs.scripts(), extensionJar());
   }
 
-  private static SortedMap<String, String> readAll(List<String> names, UnaryOperator<String> file) {
+  private static SortedMap<String, String> readAll(List<String> names) {
     var texts = new TreeMap<String, String>();
-    names.forEach(name ->
-        texts.put(
-            name, JarResources.text(MemberScripts.class, RESOURCE_DIRECTORY + file.apply(name))));
+    names.forEach(
+        name -> texts.put(name, JarResources.text(MemberScripts.class, RESOURCE_DIRECTORY + name)));
     return texts;
   }
 

@@ -32,7 +32,7 @@ public final class TlsConfig {
           "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
           "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
 
-  private static final String CLIENT_CIPHER_SUITES_KEY = "ssl.ciphersuites";
+  static final String CLIENT_CIPHER_SUITES_KEY = "ssl.ciphersuites";
 
   /** Needed for user-provided certificates with RSA keys. */
   static final String RSA_CIPHER_SUITES =
@@ -43,8 +43,7 @@ public final class TlsConfig {
    * A connecting member is identified by its IP address, which no certificate contains. ZooKeeper
    * 3.8 has only one switch for verifying both clients and servers.
    */
-  private static final String CLIENT_HOSTNAME_VERIFICATION_KEY =
-      "ssl.quorum.clientHostnameVerification";
+  static final String CLIENT_HOSTNAME_VERIFICATION_KEY = "ssl.quorum.clientHostnameVerification";
 
   static final String HOSTNAME_VERIFICATION_KEY = "ssl.quorum.hostnameVerification";
 
@@ -58,20 +57,7 @@ public final class TlsConfig {
 
   private TlsConfig() {}
 
-  /**
-   * Removes settings from the input of the revision hash that were added after the first release,
-   * so that they restart no member: the RSA cipher suites, and hostname verification for versions
-   * that do not verify host names.
-   */
-  static void removeNonRevisionSettings(Ensemble ensemble, SortedMap<String, String> keys) {
-    keys.computeIfPresent(CLIENT_CIPHER_SUITES_KEY, (_, _) -> CIPHER_SUITES);
-    if (!verifiesHostnames(ensemble.version())) {
-      keys.remove(CLIENT_HOSTNAME_VERIFICATION_KEY);
-      keys.remove(HOSTNAME_VERIFICATION_KEY);
-    }
-  }
-
-  private static boolean verifiesHostnames(ZooKeeperVersion version) {
+  static boolean verifiesHostnames(ZooKeeperVersion version) {
     return FIRST_VERIFYING_VERSIONS.stream()
         .filter(first -> first.releaseSeries().equals(version.releaseSeries()))
         .findFirst()

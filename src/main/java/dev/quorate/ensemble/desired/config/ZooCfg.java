@@ -12,7 +12,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -33,16 +32,6 @@ import java.util.stream.Stream;
  * SystemProperties}).
  */
 public final class ZooCfg {
-  /**
-   * Defaults that were added after the first release. They do not enter the revision hash, so they
-   * restart no member.
-   */
-  private static final Set<String> DEFAULTS_NOT_IN_REVISION =
-      Set.of(
-          "fastleader.minNotificationInterval",
-          "leaderConnectDelayDuringRetryMs",
-          "leader.maxTimeToWaitForEpoch");
-
   private static final String WHITELIST_KEY = "4lw.commands.whitelist";
 
   /** The four-letter word commands that the operator needs. All are cheap and read-only. */
@@ -96,23 +85,7 @@ public final class ZooCfg {
     return PropertiesText.render(keys);
   }
 
-  /**
-   * Renders only the settings that enter the revision hash, and therefore restart members when they
-   * change.
-   */
-  static String forRevision(Ensemble ensemble, Security security) {
-    var keys = effectiveSettings(ensemble, security);
-    keys.keySet()
-        .removeIf(
-            key -> DEFAULTS_NOT_IN_REVISION.contains(key) && !ensemble.config().containsKey(key));
-    // Running members may lack this key even if spec.config has it, so it never enters the revision
-    // hash.
-    keys.remove(RecordLimit.EXTRA_KEY);
-    TlsConfig.removeNonRevisionSettings(ensemble, keys);
-    return PropertiesText.render(keys);
-  }
-
-  private static SortedMap<String, String> effectiveSettings(Ensemble ensemble, Security security) {
+  static SortedMap<String, String> effectiveSettings(Ensemble ensemble, Security security) {
     var keys = userSettingsWithDefaults(ensemble);
     keys.keySet().removeIf(SystemProperties::isUnprefixedProperty);
     keys.remove(AdminServerAddress.CONFIG_KEY); // Each pod gets the AdminServer address separately.

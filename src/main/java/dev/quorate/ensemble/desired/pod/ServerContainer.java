@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.config.FrozenRevisionInputs;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
@@ -31,9 +32,10 @@ final class ServerContainer {
         .withPorts(ServerPort.ALL.stream().map(ServerContainer::port).toList())
         .withResources(ensemble.pod().resources())
         .withSecurityContext(restrictedSecurityContext())
-        .withStartupProbe(RevisionHashProbes.startup())
-        .withLivenessProbe(RevisionHashProbes.liveness())
-        .withReadinessProbe(RevisionHashProbes.readiness())
+        // KubeletProbes replaces these after the revision has been computed.
+        .withStartupProbe(FrozenRevisionInputs.startupProbe())
+        .withLivenessProbe(FrozenRevisionInputs.livenessProbe())
+        .withReadinessProbe(FrozenRevisionInputs.readinessProbe())
         // The last log lines explain why the start script or ZooKeeper failed, and this policy
         // copies them to the pod's status.
         .withTerminationMessagePolicy("FallbackToLogsOnError")

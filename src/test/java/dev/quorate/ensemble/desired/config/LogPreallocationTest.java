@@ -26,7 +26,7 @@ class LogPreallocationTest {
             .build();
 
     assertThat(ZooCfg.of(ensemble, Security.NONE).lines()).contains("preAllocSize=" + effective);
-    assertThat(ZooCfg.forRevision(ensemble, Security.NONE).lines())
+    assertThat(FrozenRevisionInputs.zooCfg(ensemble, Security.NONE).lines())
         .contains("preAllocSize=" + requested);
   }
 }

@@ -107,7 +107,7 @@ class ZooCfgTest {
     var security = Topologies.formed(ensemble).security();
 
     assertThat(ZooCfg.of(ensemble, security)).contains(key + "=false");
-    assertThat(ZooCfg.forRevision(ensemble, security).contains(key)).isEqualTo(inRevision);
+    assertThat(FrozenRevisionInputs.zooCfg(ensemble, security).contains(key)).isEqualTo(inRevision);
   }
 
   @ParameterizedTest
@@ -163,7 +163,7 @@ class ZooCfgTest {
 
     assertThat(ZooCfg.of(ensemble, Security.NONE).lines())
         .contains("jute.maxbuffer.extrasize=" + extra);
-    assertThat(ZooCfg.forRevision(ensemble, Security.NONE)).doesNotContain("extrasize");
+    assertThat(FrozenRevisionInputs.zooCfg(ensemble, Security.NONE)).doesNotContain("extrasize");
   }
 
   @Test
