@@ -56,7 +56,6 @@
     <!-- Helm as a native library. It pulls in the artifact for this machine's platform. -->
     <helm-java.version>0.0.21</helm-java.version>
     <luaj.version>3.0.1</luaj.version>
-    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- Jetty and Netty follow the release lines that ZooKeeper is built with. -->
     <jetty.version>9.4.58.v20250814</jetty.version>
     <jetty-12.version>12.1.12</jetty-12.version>
@@ -66,6 +65,8 @@
     <error-prone.version>2.54.0</error-prone.version>
     <checkstyle.version>14.6.0</checkstyle.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     <jib-maven-plugin.version>3.5.4</jib-maven-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
@@ -88,7 +89,6 @@
     <!-- The profile "lint" also runs Checkstyle. -->
     <checkstyle.skip>true</checkstyle.skip>
     <maven.compiler.proc>none</maven.compiler.proc>
-    <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</javac.exports>
     <!-- -Dquorate.refresh=true lets the artifact tests rewrite the generated files instead of comparing them. -->
     <quorate.refresh>false</quorate.refresh>
     <tests.parallel>true</tests.parallel>
@@ -428,12 +428,6 @@
       <version>${luaj.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.google.googlejavaformat</groupId>
-      <artifactId>google-java-format</artifactId>
-      <version>${google-java-format.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <defaultGoal>verify</defaultGoal>
@@ -642,6 +636,21 @@
           </execution>
         </executions>
       </plugin>
+      <!-- ./mvnw spotless:apply formats the sources, and .ci/run style checks them. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>${spotless-maven-plugin.version}</version>
+        <configuration>
+          <java>
+            <includes><include>src/**/*.java</include></includes>
+            <googleJavaFormat>
+              <version>${google-java-format.version}</version>
+              <reorderImports>true</reorderImports>
+            </googleJavaFormat>
+          </java>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-checkstyle-plugin</artifactId>
         <version>${maven-checkstyle-plugin.version}</version>
@@ -679,7 +688,7 @@
           <!-- Most tests finish before the optimizing JIT compiler would pay off. -->
           <!-- Heap, metaspace and code cache start large, because full garbage collections pause all tests while they grow. -->
           <!-- jna.encoding: Helm's native library returns UTF-8, whatever the locale is. -->
-          <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Xms2g -Xmx2g -XX:MetaspaceSize=400m -XX:ReservedCodeCacheSize=400m -Djna.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${javac.exports}</argLine>
+          <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Xms2g -Xmx2g -XX:MetaspaceSize=400m -XX:ReservedCodeCacheSize=400m -Djna.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <quorate.refresh>${quorate.refresh}</quorate.refresh>
             <java.util.logging.config.file>src/test/resources/logging.properties</java.util.logging.config.file>

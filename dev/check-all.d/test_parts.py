@@ -94,7 +94,7 @@ class AreasTest(unittest.TestCase):
             "src/test/java/dev/quorate/scenario/CanaryIT.java": ["roll"],
             "src/test/java/dev/quorate/e2e/WorkersTestBase.java": ["sequences", "workers", "alerts"],
             "src/test/java/dev/quorate/testing/Yaml.java": ["release"],
-            "src/test/java/dev/quorate/FormatTest.java": [],
+            "src/test/java/dev/quorate/architecture/ArchitectureTest.java": [],
             "docs/how-to/network-policies.md": ["workers"],
             "docs/glossary.md": [],
             ".github/workflows/ci.yaml": [],
