@@ -6,12 +6,12 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Reads from a server that the operator did not configure, in a short session without a login. */
-final class AnonymousSession {
+public final class AnonymousSession {
   private AnonymousSession() {}
 
   /** The requests of one session. */
   @FunctionalInterface
-  interface Query<T> {
+  public interface Query<T> {
     T run(ZooKeeper client) throws KeeperException, InterruptedException;
   }
 
@@ -21,7 +21,7 @@ final class AnonymousSession {
    * @param subject what the query reads, for the error message
    * @param timeout applies to the session and to each request
    */
-  static <T> ParsedResponse<T> read(
+  public static <T> ParsedResponse<T> read(
       String host, int port, Duration timeout, String subject, Query<T> query) {
     try {
       return Connection.send(() -> {

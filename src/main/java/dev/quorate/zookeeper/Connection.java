@@ -21,7 +21,7 @@ import org.apache.zookeeper.ZooKeeper;
  * reported as rejected. The ensemble tracker is off: it would follow the client addresses in the
  * dynamic configuration to any host.
  */
-final class Connection implements AutoCloseable {
+public final class Connection implements AutoCloseable {
   private static final RetryPolicy NO_RETRIES = (_, _, _) -> false;
 
   private final CuratorFramework curator;
@@ -29,13 +29,13 @@ final class Connection implements AutoCloseable {
 
   /** One or more requests to a server. */
   @FunctionalInterface
-  interface Request<T> {
+  public interface Request<T> {
     T send() throws Exception;
   }
 
   /** Like a {@link Request}, with the client of the current session. */
   @FunctionalInterface
-  interface ClientRequest<T> {
+  public interface ClientRequest<T> {
     T send(ZooKeeper client) throws Exception;
   }
 
@@ -80,26 +80,26 @@ final class Connection implements AutoCloseable {
     return client;
   }
 
-  CuratorFramework curator() {
+  public CuratorFramework curator() {
     return curator;
   }
 
-  ZooKeeper zooKeeper() throws Exception {
+  public ZooKeeper zooKeeper() throws Exception {
     return curator.getZookeeperClient().getZooKeeper();
   }
 
   /** Returns whether the server has authenticated this session as the superuser. */
-  boolean isSuperuser() throws Exception {
+  public boolean isSuperuser() throws Exception {
     return zooKeeper().whoAmI().stream()
         .anyMatch(identity -> identity.getAuthScheme().equals("super"));
   }
 
-  Duration requestTimeout() {
+  public Duration requestTimeout() {
     return timeouts.request();
   }
 
   /** Waits for a session, and then sends the request once. */
-  <T> T call(Request<T> request) throws RequestFailedException {
+  public <T> T call(Request<T> request) throws RequestFailedException {
     try {
       if (!curator.blockUntilConnected(millis(timeouts.connect()), TimeUnit.MILLISECONDS)) {
         throw RequestFailedException.noSession(timeouts.connect());
@@ -111,12 +111,12 @@ final class Connection implements AutoCloseable {
     return send(request);
   }
 
-  <T> T call(ClientRequest<T> request) throws RequestFailedException {
+  public <T> T call(ClientRequest<T> request) throws RequestFailedException {
     return call(() -> request.send(zooKeeper()));
   }
 
   /** Sends the request once, without waiting for a session. */
-  static <T> T send(Request<T> request) throws RequestFailedException {
+  public static <T> T send(Request<T> request) throws RequestFailedException {
     try {
       return request.send();
     } catch (InterruptedException _) {

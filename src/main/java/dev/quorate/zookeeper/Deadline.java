@@ -3,7 +3,7 @@ package dev.quorate.zookeeper;
 import java.time.Duration;
 
 /** A point in time, on the monotonic clock, by which an operation must finish. */
-final class Deadline {
+public final class Deadline {
   private final long start = System.nanoTime();
   private final Duration timeout;
 
@@ -11,7 +11,7 @@ final class Deadline {
     this.timeout = timeout;
   }
 
-  static Deadline after(Duration timeout) {
+  public static Deadline after(Duration timeout) {
     return new Deadline(timeout);
   }
 
@@ -28,7 +28,7 @@ final class Deadline {
     return Math.clamp(limit.toMillis(), 1, millisLeft());
   }
 
-  boolean hasPassed() {
+  public boolean hasPassed() {
     return elapsedMillis() >= timeout.toMillis();
   }
 

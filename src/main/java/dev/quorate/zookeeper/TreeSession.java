@@ -33,7 +33,7 @@ public final class TreeSession implements AutoCloseable {
   private final CuratorFramework client;
   private final Set<String> keptSchemes = ConcurrentHashMap.newKeySet();
 
-  TreeSession(Connection connection) {
+  public TreeSession(Connection connection) {
     this.connection = connection;
     this.client = connection.curator();
   }

@@ -22,7 +22,7 @@ import org.apache.zookeeper.data.Stat;
 public final class ZnodeBrowser implements AutoCloseable {
   private final Connection connection;
 
-  ZnodeBrowser(Connection connection) {
+  public ZnodeBrowser(Connection connection) {
     this.connection = connection;
   }
 

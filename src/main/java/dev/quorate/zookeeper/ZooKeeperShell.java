@@ -76,7 +76,7 @@ public final class ZooKeeperShell implements AutoCloseable {
    */
   public record CommandResult(boolean hasSucceeded, String stderr) {}
 
-  ZooKeeperShell(Connection connection) throws IOException {
+  public ZooKeeperShell(Connection connection) throws IOException {
     this.connection = connection;
     try {
       executor = connection.call(client -> new LineExecutor(client));

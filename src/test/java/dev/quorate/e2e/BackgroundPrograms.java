@@ -11,22 +11,22 @@ import java.util.Map;
  * Runs the programs of other projects next to the test, which needs no images. Each has a log in
  * {@code target/e2e-logs}.
  */
-final class BackgroundPrograms implements AutoCloseable {
+public final class BackgroundPrograms implements AutoCloseable {
   private final Map<String, Process> processes = new LinkedHashMap<>();
 
-  void start(String name, Map<String, String> environment, String... command) throws IOException {
+  public void start(String name, Map<String, String> environment, String... command) throws IOException {
     var program =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log(name).toFile());
     program.environment().putAll(environment);
     processes.put(name, program.start());
   }
 
-  Path log(String name) throws IOException {
+  public Path log(String name) throws IOException {
     return Files.createDirectories(Path.of("target", "e2e-logs")).resolve(name + ".log");
   }
 
   /** Kills a program with all its child processes, as the loss of its machine would. */
-  void kill(String name) {
+  public void kill(String name) {
     var process = processes.remove(name);
     var children = process.descendants().toList();
     process.destroyForcibly().onExit().join();
@@ -37,7 +37,7 @@ final class BackgroundPrograms implements AutoCloseable {
    * Returns a kubeconfig for a new ServiceAccount with all permissions. Deletion protection knows
    * the GitOps controllers by the names of their accounts.
    */
-  static Path kubeconfigFor(RealCluster cluster, String namespace, String account, Path folder)
+  public static Path kubeconfigFor(RealCluster cluster, String namespace, String account, Path folder)
       throws IOException {
     cluster.kubectlIn(namespace, "create", "serviceaccount", account);
     cluster.kubectl("delete", "clusterrolebinding", account, "--ignore-not-found");

@@ -7,16 +7,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Runs a program to its end. */
-final class Command {
+public final class Command {
   private Command() {}
 
   /** Returns the output. Fails if the exit code is not 0. */
-  static String run(String... command) {
+  public static String run(String... command) {
     return run(new ProcessBuilder(command));
   }
 
   /** Returns the output. Fails if the exit code is not 0. */
-  static String run(ProcessBuilder program) {
+  public static String run(ProcessBuilder program) {
     try {
       var process = program.redirectErrorStream(true).start();
       process.getOutputStream().close();

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * One ensemble in an end-to-end test. Gives access to its resource, its status and its running
  * members.
  */
-final class EnsembleOnCluster {
+public final class EnsembleOnCluster {
   private static final String DAMAGE_FILES =
       "for f in /data/version-2/snapshot.* /data/version-2/log.*; do echo corrupt >\"$f\"; done";
 
@@ -33,26 +33,26 @@ final class EnsembleOnCluster {
   private final String namespace;
   private final String name;
 
-  EnsembleOnCluster(RealCluster cluster, String namespace, String name) {
+  public EnsembleOnCluster(RealCluster cluster, String namespace, String name) {
     this.cluster = cluster;
     this.namespace = namespace;
     this.name = name;
   }
 
-  void apply(String yaml) {
+  public void apply(String yaml) {
     cluster.kubectlWithInput(yaml, "-n", namespace, "apply", "-f", "-");
   }
 
-  Resource<ZookeeperCluster> resource() {
+  public Resource<ZookeeperCluster> resource() {
     return cluster.client().resources(ZookeeperCluster.class).inNamespace(namespace).withName(name);
   }
 
   /** Returns the condition as {@code True EnsembleReady}, or an empty string if it is missing. */
-  String condition(String type) {
+  public String condition(String type) {
     return reportedStatus().condition(type);
   }
 
-  String message(String type) {
+  public String message(String type) {
     return reportedStatus().message(type);
   }
 
@@ -64,24 +64,24 @@ final class EnsembleOnCluster {
    * Waits until the status is Ready for the current generation and the servers confirm that. The
    * status alone can be stale right after a fault.
    */
-  void awaitReady() {
+  public void awaitReady() {
     awaitReadyWithObservers(0);
   }
 
   /** Waits for up to three rolling restarts, which take longer than one ordinary wait. */
-  void awaitEncrypted() {
+  public void awaitEncrypted() {
     cluster.kubectlIn(
         namespace, "wait", "--for=condition=Encrypted", "--timeout=10m", "zkc/" + name);
     awaitReady();
   }
 
   /** Keeps the end of a migration from restarting members. */
-  void turnMemberTlsOff() {
+  public void turnMemberTlsOff() {
     patchSpec("{\"memberTls\":false}");
     awaitReady();
   }
 
-  void awaitReadyWithObservers(int observers) {
+  public void awaitReadyWithObservers(int observers) {
     cluster.await(name + " is Ready", namespace, () -> isReady(observers));
   }
 
@@ -92,7 +92,7 @@ final class EnsembleOnCluster {
   }
 
   /** Waits until the status describes the current spec. */
-  void awaitObservedGeneration() {
+  public void awaitObservedGeneration() {
     long generation = resource().get().getMetadata().getGeneration();
     cluster.await(
         namespace,
@@ -100,7 +100,7 @@ final class EnsembleOnCluster {
   }
 
   /** Pauses and resumes the ensemble, which proves that the operator has reconciled it. */
-  void awaitReconciliation() {
+  public void awaitReconciliation() {
     patchSpec("{\"paused\":true}");
     awaitCondition("Paused", "True Paused");
     patchSpec("{\"paused\":null}");
@@ -109,23 +109,23 @@ final class EnsembleOnCluster {
   }
 
   /** Waits until a condition has a value such as {@code False ImageUnavailable}. */
-  void awaitCondition(String type, String value) {
+  public void awaitCondition(String type, String value) {
     cluster.await(namespace, () -> assertThat(condition(type)).as(type).isEqualTo(value));
   }
 
   /** Waits until the message of a condition contains all the given parts. */
-  void awaitMessage(String type, String... parts) {
+  public void awaitMessage(String type, String... parts) {
     cluster.await(namespace, () -> assertThat(message(type)).contains(parts));
   }
 
   /** Deletes the resource and waits until only its PVCs are left. */
-  void delete() {
+  public void delete() {
     resource().delete();
     awaitGone();
   }
 
   /** Waits until only the PVCs of the ensemble are left. */
-  void awaitGone() {
+  public void awaitGone() {
     cluster.await(
         name + " is gone",
         namespace,
@@ -142,12 +142,12 @@ final class EnsembleOnCluster {
         .getItems();
   }
 
-  List<String> pvcNames() {
+  public List<String> pvcNames() {
     return pvcs().stream().map(c -> c.getMetadata().getName()).sorted().toList();
   }
 
   /** Returns the name and UID of each PVC that is not being deleted. */
-  List<String> livePvcs() {
+  public List<String> livePvcs() {
     return pvcs().stream()
         .filter(pvc -> !pvc.isMarkedForDeletion())
         .map(pvc -> pvc.getMetadata().getName() + " " + pvc.getMetadata().getUid())
@@ -166,7 +166,7 @@ final class EnsembleOnCluster {
   }
 
   /** Deletes the PVCs of a cluster that has already been deleted. */
-  void deleteVolumes() {
+  public void deleteVolumes() {
     cluster.kubectl("-n", namespace, "delete", "pvc", "--wait", "-l", Labels.CLUSTER + "=" + name);
   }
 
@@ -182,7 +182,7 @@ final class EnsembleOnCluster {
   }
 
   /** Watches the ensemble's pods, starting with events for the existing ones. */
-  Watch watchPods(Watcher<Pod> watcher) {
+  public Watch watchPods(Watcher<Pod> watcher) {
     return cluster
         .client()
         .pods()
@@ -192,7 +192,7 @@ final class EnsembleOnCluster {
   }
 
   /** Returns the IP addresses by pod name, for the pods that have one. */
-  SortedMap<String, String> addresses() {
+  public SortedMap<String, String> addresses() {
     SortedMap<String, String> addresses = new TreeMap<>();
     pods().stream()
         .filter(p -> p.getStatus() != null && p.getStatus().getPodIP() != null)
@@ -201,7 +201,7 @@ final class EnsembleOnCluster {
   }
 
   /** Returns the modes of all members, sorted by pod name. */
-  List<String> modes() {
+  public List<String> modes() {
     return addresses().values().stream().map(MemberModes::modeAt).toList();
   }
 
@@ -210,12 +210,12 @@ final class EnsembleOnCluster {
   }
 
   /** Waits until every member is serving and returns the leader. */
-  String leader() {
+  public String leader() {
     return awaitPodsWithMode("leader").getFirst();
   }
 
   /** Waits until every member is serving and returns the followers. */
-  List<String> followers() {
+  public List<String> followers() {
     return awaitPodsWithMode("follower");
   }
 
@@ -232,7 +232,7 @@ final class EnsembleOnCluster {
   }
 
   /** Returns the name, UID and container restart count of each pod. */
-  List<String> podFingerprints() {
+  public List<String> podFingerprints() {
     return pods().stream()
         .map(p ->
             "%s %s, %d restarts"
@@ -247,21 +247,21 @@ final class EnsembleOnCluster {
   }
 
   /** Runs a script in the member's container. */
-  void exec(String member, String script) {
+  public void exec(String member, String script) {
     cluster.kubectl("-n", namespace, "exec", member, "--", "/bin/bash", "-c", script);
   }
 
   /** Makes the member's data unreadable and restarts its container. */
-  void corruptDataOf(String member) {
+  public void corruptDataOf(String member) {
     exec(member, DAMAGE_FILES + "; kill -TERM 1");
   }
 
   /** Makes the member's data unreadable for its next start. */
-  void damageFilesOf(String member) {
+  public void damageFilesOf(String member) {
     exec(member, DAMAGE_FILES);
   }
 
-  void deletePod(String member) {
+  public void deletePod(String member) {
     cluster.kubectl("-n", namespace, "delete", "pod", member);
   }
 
@@ -269,7 +269,7 @@ final class EnsembleOnCluster {
    * Sends a single eviction request, as a drain does. The client library would retry until it is
    * allowed.
    */
-  Kubectl.Output evict(String pod) {
+  public Kubectl.Output evict(String pod) {
     return cluster.tryKubectl(
         """
         {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "%s"}}
@@ -286,7 +286,7 @@ final class EnsembleOnCluster {
    * Drains the ensemble's pods from the nodes, one node after another, as far as possible within
    * the timeout.
    */
-  Kubectl.Output drain(List<String> nodes, String timeout) {
+  public Kubectl.Output drain(List<String> nodes, String timeout) {
     List<String> command = new ArrayList<>(List.of("drain"));
     command.addAll(nodes);
     command.add("--pod-selector=%s=%s".formatted(Labels.CLUSTER, name));
@@ -296,7 +296,7 @@ final class EnsembleOnCluster {
   }
 
   /** Merges the given JSON fields into the spec. */
-  void patchSpec(String spec) {
+  public void patchSpec(String spec) {
     cluster.kubectl(
         "-n",
         namespace,
@@ -309,16 +309,16 @@ final class EnsembleOnCluster {
   }
 
   /** Returns the pod UIDs. */
-  List<String> uids() {
+  public List<String> uids() {
     return pods().stream().map(p -> p.getMetadata().getUid()).toList();
   }
 
-  List<Instant> podCreationTimes() {
+  public List<Instant> podCreationTimes() {
     return pods().stream().map(p -> Instant.parse(p.getMetadata().getCreationTimestamp())).toList();
   }
 
   /** Returns the nodes that the members run on. */
-  List<String> nodes() {
+  public List<String> nodes() {
     return pods().stream().map(p -> p.getSpec().getNodeName()).distinct().toList();
   }
 }

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * Faults after which a member's pod still looks healthy for some time. The test must run as root on
  * the node, inside its network, with iptables and strace installed.
  */
-enum GrayFault {
+public enum GrayFault {
   PARTITION {
     @Override
-    Repair inject(String member, String leader) throws IOException {
+    public Repair inject(String member, String leader) throws IOException {
       var outbound = drop(member, leader);
       var inbound = drop(leader, member);
       return () -> {
@@ -29,19 +29,19 @@ enum GrayFault {
   },
   PARTITION_TOWARDS_LEADER {
     @Override
-    Repair inject(String member, String leader) throws IOException {
+    public Repair inject(String member, String leader) throws IOException {
       return drop(member, leader);
     }
   },
   PARTITION_FROM_LEADER {
     @Override
-    Repair inject(String member, String leader) throws IOException {
+    public Repair inject(String member, String leader) throws IOException {
       return drop(leader, member);
     }
   },
   FROZEN_PROCESS {
     @Override
-    Repair inject(String member, String leader) {
+    public Repair inject(String member, String leader) {
       var server = findServerProcess(member);
       Signals.send("STOP", server.pid());
       return () -> {
@@ -54,7 +54,7 @@ enum GrayFault {
   /** The next fsync of the transaction log does not return. All other threads keep running. */
   HUNG_DISK {
     @Override
-    Repair inject(String member, String leader) throws IOException {
+    public Repair inject(String member, String leader) throws IOException {
       var thread = findSyncThread(findServerProcess(member));
       var strace =
           new ProcessBuilder(
@@ -72,13 +72,13 @@ enum GrayFault {
   };
 
   /** Ends a fault. */
-  interface Repair extends AutoCloseable {
+  public interface Repair extends AutoCloseable {
     @Override
     void close() throws IOException;
   }
 
   /** The arguments are pod IPs. */
-  abstract Repair inject(String member, String leader) throws IOException;
+  public abstract Repair inject(String member, String leader) throws IOException;
 
   private static Repair drop(String from, String to) throws IOException {
     iptables("-I", from, to);
@@ -94,7 +94,7 @@ enum GrayFault {
         .isZero();
   }
 
-  static ProcessHandle findServerProcess(String podIp) {
+  public static ProcessHandle findServerProcess(String podIp) {
     return ProcessHandle.allProcesses()
         .filter(process -> read(proc(process).resolve("comm")).equals("java\n"))
         .filter(

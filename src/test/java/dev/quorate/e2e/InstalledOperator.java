@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** The operator on a real cluster, regardless of how it was installed. */
-final class InstalledOperator {
-  static final String NAMESPACE = "quorate-system";
+public final class InstalledOperator {
+  public static final String NAMESPACE = "quorate-system";
   private static final String DEPLOYMENT = "deployment/quorate";
 
   private final RealCluster cluster;
@@ -40,14 +40,14 @@ final class InstalledOperator {
   }
 
   /** Returns the manifests that {@code dev/install/released-images} has extracted. */
-  static List<Path> releasedManifests() throws IOException {
+  public static List<Path> releasedManifests() throws IOException {
     try (var files = Files.list(Path.of("target", "released-images"))) {
       return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
     }
   }
 
   /** Returns the operator that a different tool has installed in the cluster. */
-  static InstalledOperator existingIn(RealCluster cluster) {
+  public static InstalledOperator existingIn(RealCluster cluster) {
     return new InstalledOperator(cluster);
   }
 
@@ -81,13 +81,13 @@ final class InstalledOperator {
   }
 
   /** Replaces the operator with the one in the manifest and waits until that holds the lease. */
-  void upgrade(Path manifest) {
+  public void upgrade(Path manifest) {
     apply("-f", manifest.toString());
     awaitStableLeaseHolder();
   }
 
   /** Objects that are applied to a terminating namespace would be deleted with it. */
-  static void awaitEndOfUninstallation(RealCluster cluster) {
+  public static void awaitEndOfUninstallation(RealCluster cluster) {
     var earlier = cluster.client().namespaces().withName(NAMESPACE);
     cluster.await(
         "an earlier operator is gone",
@@ -98,7 +98,7 @@ final class InstalledOperator {
                 .isEmpty());
   }
 
-  void awaitRolledOut() {
+  public void awaitRolledOut() {
     cluster.await(
         namespace,
         () ->
@@ -109,26 +109,26 @@ final class InstalledOperator {
   }
 
   /** Sets an environment variable, which replaces every replica. */
-  void setEnv(String variable, String value) {
+  public void setEnv(String variable, String value) {
     cluster.kubectl("-n", namespace, "set", "env", DEPLOYMENT, variable + "=" + value);
     awaitRolledOut();
   }
 
   /** Sets the number of replicas, and waits until exactly that many pods exist. */
-  void scale(int replicas) {
+  public void scale(int replicas) {
     cluster.kubectl("-n", namespace, "scale", DEPLOYMENT, "--replicas=" + replicas);
     var pods = cluster.client().pods().inNamespace(namespace);
     cluster.await(namespace, () -> assertThat(pods.list().getItems()).hasSize(replicas));
   }
 
   /** Restarts every replica. */
-  void restart() {
+  public void restart() {
     cluster.kubectl("-n", namespace, "rollout", "restart", DEPLOYMENT);
     awaitRolledOut();
   }
 
   /** Returns the pod that currently holds the lease. */
-  String activeReplica() {
+  public String activeReplica() {
     return lease().getSpec().getHolderIdentity();
   }
 
@@ -142,7 +142,7 @@ final class InstalledOperator {
   }
 
   /** Force-deletes the active replica and waits until another one takes over. */
-  Duration failOver() {
+  public Duration failOver() {
     return deleteActiveAndAwaitTakeover("--grace-period=0", "--force");
   }
 
@@ -188,7 +188,7 @@ final class InstalledOperator {
     return holder == null || holder.isEmpty() || holder.equals(replica);
   }
 
-  List<String> log() {
+  public List<String> log() {
     return cluster
         .kubectl("-n", namespace, "logs", "-l", "app.kubernetes.io/name=quorate", "--tail=-1")
         .lines()
@@ -196,7 +196,7 @@ final class InstalledOperator {
   }
 
   /** Removes the operator and its permissions. CRDs, custom resources and ensembles remain. */
-  void uninstall() {
+  public void uninstall() {
     cluster.kubectl("delete", "namespace", namespace, "--wait");
     // Helm refuses to install the chart while cluster-scoped objects of these names exist.
     cluster.kubectl(

@@ -21,17 +21,17 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class NodeTestBase {
-  @AutoClose TestEnvironment env;
-  RealCluster cluster;
-  EnsembleOnCluster zk;
+public abstract class NodeTestBase {
+  @AutoClose protected TestEnvironment env;
+  protected RealCluster cluster;
+  protected EnsembleOnCluster zk;
 
   /** Null unless the client load was started. */
-  ClientLoad load;
+  protected ClientLoad load;
 
   private String namespace;
 
-  final void setUpInNamespace(String testNamespace) {
+  protected final void setUpInNamespace(String testNamespace) {
     namespace = testNamespace;
     env = TestEnvironment.inNamespace(testNamespace);
     cluster = env.cluster();
@@ -39,7 +39,7 @@ abstract class NodeTestBase {
   }
 
   /** Starts an ensemble of three members and the client load. */
-  final void startEnsembleUnderLoad(String testNamespace) throws Exception {
+  protected final void startEnsembleUnderLoad(String testNamespace) throws Exception {
     setUpInNamespace(testNamespace);
     zk.apply(TestEnvironment.threeMemberManifest());
     zk.awaitReady();
@@ -53,25 +53,25 @@ abstract class NodeTestBase {
     }
   }
 
-  final String namespace() {
+  protected final String namespace() {
     return namespace;
   }
 
-  final void await(String description, Callable<Boolean> condition) {
+  protected final void await(String description, Callable<Boolean> condition) {
     cluster.await(description, namespace, condition);
   }
 
-  final void await(ThrowingRunnable assertions) {
+  protected final void await(ThrowingRunnable assertions) {
     cluster.await(namespace, assertions);
   }
 
   /** Runs kubectl in the test's namespace. Fails if the exit code is not 0. */
-  final String kubectl(String... arguments) {
+  protected final String kubectl(String... arguments) {
     return cluster.kubectlIn(namespace, arguments);
   }
 
   /** Runs kubectl zk in the test's namespace. Fails if the exit code is not 0. */
-  final String kubectlZk(String... arguments) {
+  protected final String kubectlZk(String... arguments) {
     var output =
         CliRunner.using(cluster.kubeconfig())
             .run(
@@ -82,7 +82,7 @@ abstract class NodeTestBase {
     return output.out();
   }
 
-  static String formatElapsed(Instant start) {
+  public static String formatElapsed(Instant start) {
     return Duration.between(start, Instant.now()).toMillis() + " ms";
   }
 }

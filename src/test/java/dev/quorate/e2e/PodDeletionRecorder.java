@@ -14,12 +14,12 @@ import java.util.Map;
  * Records how many other pods were ready whenever a pod started to terminate, in order. This must
  * be observed live, because a pod's status shows only the last time that it became ready.
  */
-final class PodDeletionRecorder implements Watcher<Pod>, AutoCloseable {
+public final class PodDeletionRecorder implements Watcher<Pod>, AutoCloseable {
   private final Map<String, Boolean> readyByUid = new HashMap<>();
   private final List<Long> othersReady = new ArrayList<>();
   private final Watch watch;
 
-  PodDeletionRecorder(EnsembleOnCluster ensemble) {
+  public PodDeletionRecorder(EnsembleOnCluster ensemble) {
     this.watch = ensemble.watchPods(this);
   }
 
@@ -35,7 +35,7 @@ final class PodDeletionRecorder implements Watcher<Pod>, AutoCloseable {
     }
   }
 
-  synchronized List<Long> othersReady() {
+  public synchronized List<Long> othersReady() {
     return List.copyOf(othersReady);
   }
 

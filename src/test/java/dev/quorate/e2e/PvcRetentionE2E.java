@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kubernetes deletes a member's PVC only if the current {@code whenDeleted} asks for it. */
 @Tag("node")
-class PvcRetentionE2E extends NodeTestBase {
+public class PvcRetentionE2E extends NodeTestBase {
   /** One voter and one observer, each with a data and a log PVC. */
-  static final String MANIFEST =
+  public static final String MANIFEST =
       """
       apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster

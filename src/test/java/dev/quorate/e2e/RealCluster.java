@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
 /** The Kubernetes cluster that {@code KUBECONFIG} points to, accessed as its administrator. */
-final class RealCluster implements AutoCloseable {
+public final class RealCluster implements AutoCloseable {
   private final KubernetesClient client;
   private final Kubectl kubectl;
 
@@ -37,7 +37,7 @@ final class RealCluster implements AutoCloseable {
     this.kubeconfig = kubeconfig;
   }
 
-  static RealCluster connect() {
+  public static RealCluster connect() {
     var kubeconfig =
         Optional.ofNullable(System.getenv("KUBECONFIG"))
             .orElseThrow(() ->
@@ -51,17 +51,17 @@ final class RealCluster implements AutoCloseable {
    *
    * @param file where to write the kubeconfig of that connection
    */
-  RealCluster forNamespace(String namespace, Path file) throws IOException {
+  public RealCluster forNamespace(String namespace, Path file) throws IOException {
     Files.writeString(file, kubectl("config", "view", "--flatten", "--minify"));
     new Kubectl(file).runOrFail("", "config", "set-context", "--current", "--namespace", namespace);
     return new RealCluster(file, namespace + "-operator");
   }
 
-  String operatorNamespace() {
+  public String operatorNamespace() {
     return operatorNamespace;
   }
 
-  Path kubeconfig() {
+  public Path kubeconfig() {
     return kubeconfig;
   }
 
@@ -69,7 +69,7 @@ final class RealCluster implements AutoCloseable {
    * Deletes the CRDs, which no uninstall method removes. The API server enforces a deleted
    * protection policy for a moment longer, so this waits until it accepts the request.
    */
-  void deleteCrds() {
+  public void deleteCrds() {
     await(
         InstalledOperator.NAMESPACE,
         () ->
@@ -86,7 +86,7 @@ final class RealCluster implements AutoCloseable {
   }
 
   /** Returns the address at which pods reach processes that run directly on the node. */
-  String nodeAddress() {
+  public String nodeAddress() {
     return client.nodes().list().getItems().getFirst().getStatus().getAddresses().stream()
         .filter(address -> address.getType().equals("InternalIP"))
         .findFirst()
@@ -94,49 +94,49 @@ final class RealCluster implements AutoCloseable {
         .getAddress();
   }
 
-  KubernetesClient client() {
+  public KubernetesClient client() {
     return client;
   }
 
   /** Runs kubectl. Fails if the exit code is not 0. */
-  String kubectl(String... arguments) {
+  public String kubectl(String... arguments) {
     return kubectl.runOrFail("", arguments);
   }
 
   /** Runs kubectl in a namespace. Fails if the exit code is not 0. */
-  String kubectlIn(String namespace, String... arguments) {
+  public String kubectlIn(String namespace, String... arguments) {
     return kubectl(
         Stream.concat(Stream.of("-n", namespace), Stream.of(arguments)).toArray(String[]::new));
   }
 
   /** Runs kubectl with the given standard input. Fails if the exit code is not 0. */
-  String kubectlWithInput(String input, String... arguments) {
+  public String kubectlWithInput(String input, String... arguments) {
     return kubectl.runOrFail(input, arguments);
   }
 
   /** Runs kubectl and returns its result, even if it fails. */
-  Kubectl.Output tryKubectl(String input, String... arguments) {
+  public Kubectl.Output tryKubectl(String input, String... arguments) {
     return kubectl.runWithInput(input, arguments);
   }
 
   /** Marks the nodes as unschedulable. Their existing pods keep running. */
-  void cordon(List<String> nodes) {
+  public void cordon(List<String> nodes) {
     nodes.forEach(node -> kubectl("cordon", node));
   }
 
   /** Marks the nodes as schedulable again. */
-  void uncordon(List<String> nodes) {
+  public void uncordon(List<String> nodes) {
     nodes.forEach(node -> kubectl("uncordon", node));
   }
 
-  boolean isCordoned(String node) {
+  public boolean isCordoned(String node) {
     return Boolean.TRUE.equals(client.nodes().withName(node).get().getSpec().getUnschedulable());
   }
 
   /**
    * Waits until the condition is true. The failure message includes diagnostics of the namespace.
    */
-  void await(String description, String namespace, Callable<Boolean> condition) {
+  public void await(String description, String namespace, Callable<Boolean> condition) {
     Eventually.holds(description, condition, () -> diagnostics(namespace));
   }
 
@@ -144,11 +144,11 @@ final class RealCluster implements AutoCloseable {
    * Waits until all assertions pass in the same poll. The failure message includes the last failure
    * and diagnostics of the namespace.
    */
-  void await(String namespace, ThrowingRunnable assertions) {
+  public void await(String namespace, ThrowingRunnable assertions) {
     Eventually.passes(assertions, () -> diagnostics(namespace));
   }
 
-  String diagnostics(String namespace) {
+  public String diagnostics(String namespace) {
     return String.join(
         "\n",
         tryKubectl("", "-n", namespace, "get", "zkc,pods,pvc", "-o", "wide").text(),

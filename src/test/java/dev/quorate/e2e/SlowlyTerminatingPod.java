@@ -7,7 +7,7 @@ import java.time.Duration;
  * Uses a finalizer to keep a deleted pod for a while after its containers have exited, as happens
  * on nodes that are slow to unmount volumes.
  */
-final class SlowlyTerminatingPod implements AutoCloseable {
+public final class SlowlyTerminatingPod implements AutoCloseable {
   private static final String FINALIZER = "example.com/held";
   private static final Duration HOLD_TIME = Duration.ofSeconds(20);
 
@@ -16,7 +16,7 @@ final class SlowlyTerminatingPod implements AutoCloseable {
   private final String name;
   private final Thread release;
 
-  SlowlyTerminatingPod(RealCluster cluster, String namespace, String name) {
+  public SlowlyTerminatingPod(RealCluster cluster, String namespace, String name) {
     this.cluster = cluster;
     this.namespace = namespace;
     this.name = name;

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Indexes numbered documents through the first of several Solr pods. */
-final class SolrWorkload implements AutoCloseable {
+public final class SolrWorkload implements AutoCloseable {
   private static final String SOLR_CONFIG =
       """
       <config>
@@ -51,14 +51,14 @@ final class SolrWorkload implements AutoCloseable {
   private final AtomicInteger counter = new AtomicInteger();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
-  SolrWorkload(RealCluster cluster, String namespace, List<String> pods) {
+  public SolrWorkload(RealCluster cluster, String namespace, List<String> pods) {
     this.pods = pods;
     this.cluster = cluster;
     this.namespace = namespace;
   }
 
   /** Creates a collection with a replica on each node, and indexes five documents per second. */
-  void start() throws IOException, InterruptedException {
+  public void start() throws IOException, InterruptedException {
     cluster.await(
         namespace,
         () -> assertThat(post("admin/collections?action=CLUSTERSTATUS", "")).contains(pods));
@@ -91,13 +91,13 @@ final class SolrWorkload implements AutoCloseable {
   }
 
   /** Waits until Solr acknowledges more documents. */
-  void awaitProgress() {
+  public void awaitProgress() {
     int before = acknowledged.size();
     cluster.await("Solr indexes", namespace, () -> acknowledged.size() > before + 10);
   }
 
   /** Returns the number of acknowledged documents, all of which were read back. */
-  int assertNothingLost() {
+  public int assertNothingLost() {
     writer.shutdown();
     var expected = Set.copyOf(acknowledged);
     cluster.await(

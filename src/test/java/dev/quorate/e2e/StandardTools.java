@@ -8,11 +8,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /** The commands that ZooKeeper administrators type out of habit. */
-final class StandardTools {
+public final class StandardTools {
   private StandardTools() {}
 
   /** Asserts that each command works on the ensemble {@code zk} in the namespace. */
-  static void assertWork(RealCluster cluster, String namespace) throws IOException {
+  public static void assertWork(RealCluster cluster, String namespace) throws IOException {
     assertThat(exec(cluster, namespace, "zkCli.sh ls /")).contains("zookeeper]");
     assertThat(exec(cluster, namespace, "zkServer.sh status"))
         .containsPattern("Mode: (leader|follower)");
@@ -20,12 +20,12 @@ final class StandardTools {
     assertThat(portForward(namespace, 2181, "srvr")).contains("Mode: ");
   }
 
-  static String exec(RealCluster cluster, String namespace, String command) {
+  public static String exec(RealCluster cluster, String namespace, String command) {
     return cluster.kubectl("-n", namespace, "exec", "zk-0", "--", "sh", "-c", command);
   }
 
   /** Sends a request through {@code kubectl port-forward}, and returns the response. */
-  static String portForward(String namespace, int port, String request) throws IOException {
+  public static String portForward(String namespace, int port, String request) throws IOException {
     var kubectl =
         new ProcessBuilder("kubectl", "-n", namespace, "port-forward", "svc/zk-client", ":" + port)
             .redirectErrorStream(true)

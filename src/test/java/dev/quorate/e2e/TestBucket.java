@@ -16,12 +16,12 @@ import java.util.Optional;
  * A bucket on a real S3 server next to the Kubernetes node, and the Secrets with which a test's
  * pods access it.
  */
-final class TestBucket implements AutoCloseable {
+public final class TestBucket implements AutoCloseable {
   /** The initial encryption key for backups. */
-  static final String KEY = "0123456789abcdef".repeat(4);
+  public static final String KEY = "0123456789abcdef".repeat(4);
 
   /** The manifest of the Secret {@code store}. */
-  static final String CREDENTIALS =
+  public static final String CREDENTIALS =
       secret(
           "store",
           "AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s"
@@ -35,12 +35,12 @@ final class TestBucket implements AutoCloseable {
   /**
    * @param folder an empty folder
    */
-  TestBucket(TestEnvironment env, Path folder) throws IOException {
+  public TestBucket(TestEnvironment env, Path folder) throws IOException {
     this(env, env.zk(), folder);
   }
 
   /** Creates the Secrets in the namespace of the given ensemble. */
-  TestBucket(TestEnvironment env, EnsembleOnCluster zk, Path folder) throws IOException {
+  public TestBucket(TestEnvironment env, EnsembleOnCluster zk, Path folder) throws IOException {
     this.zk = zk;
     this.folder = folder;
     store =
@@ -62,31 +62,31 @@ final class TestBucket implements AutoCloseable {
   }
 
   /** Writes the encryption keys into the Secret, the current one first. */
-  void setEncryptionKeys(String... keys) {
+  public void setEncryptionKeys(String... keys) {
     zk.apply(secret("backup-key", "key: \"%s\"".formatted(String.join("\\n", keys))));
   }
 
   /** Returns the backup storage as it is written in a spec. */
-  String storageSpec() {
+  public String storageSpec() {
     return "{path: prod/zk, keySecretName: backup-key, s3: {bucket: backups, secretName: store, endpoint: '%s'}}"
         .formatted(store.address());
   }
 
-  URI address() {
+  public URI address() {
     return store.address();
   }
 
   /** Makes uploads fail until {@link #resumeServer}. */
-  void stopServer() {
+  public void stopServer() {
     store.close();
   }
 
-  void resumeServer() {
+  public void resumeServer() {
     store.resume();
   }
 
   /** Copies the files to a different path of the bucket, as a replication would. */
-  void copyTo(String path) throws IOException {
+  public void copyTo(String path) throws IOException {
     var target = Files.createDirectories(store.bucketFolder("backups").resolve(path));
     try (var all = Files.list(files)) {
       for (var file : all.filter(Files::isRegularFile).toList()) {
@@ -95,12 +95,12 @@ final class TestBucket implements AutoCloseable {
     }
   }
 
-  List<StoredBackup> backups() throws IOException {
+  public List<StoredBackup> backups() throws IOException {
     return new BackupRepository(new DirectoryStorage(files), Optional.empty(), folder).list();
   }
 
   /** Returns the most recently written file of the transaction log archive. */
-  Path lastLogFile() throws IOException {
+  public Path lastLogFile() throws IOException {
     try (var all = Files.list(files)) {
       return all.filter(file -> file.toString().endsWith(".log.gz.cms"))
           .max(Comparator.comparingLong(file -> file.toFile().lastModified()))

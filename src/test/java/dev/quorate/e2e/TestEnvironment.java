@@ -13,7 +13,7 @@ import org.apache.curator.retry.RetryNTimes;
  * The environment of an end-to-end test: an operator that watches all namespaces, and a dedicated
  * namespace for the ensemble {@code zk}.
  */
-final class TestEnvironment implements AutoCloseable {
+public final class TestEnvironment implements AutoCloseable {
   private final RealCluster cluster;
   private final InstalledOperator operator;
   private final TestNamespace namespace;
@@ -27,35 +27,35 @@ final class TestEnvironment implements AutoCloseable {
     this.zk = new EnsembleOnCluster(cluster, name, "zk");
   }
 
-  static TestEnvironment inNamespace(String namespace) {
+  public static TestEnvironment inNamespace(String namespace) {
     return new TestEnvironment(RealCluster.connect(), InstalledOperator::installCurrent, namespace);
   }
 
   /** Installs the operator from the given manifest instead of the current one. */
-  static TestEnvironment withOperatorFrom(Path manifest, String namespace) {
+  public static TestEnvironment withOperatorFrom(Path manifest, String namespace) {
     return new TestEnvironment(
         RealCluster.connect(),
         cluster -> InstalledOperator.installFrom(cluster, manifest),
         namespace);
   }
 
-  RealCluster cluster() {
+  public RealCluster cluster() {
     return cluster;
   }
 
-  InstalledOperator operator() {
+  public InstalledOperator operator() {
     return operator;
   }
 
   /** Returns the ensemble, which does not exist until a manifest is applied. */
-  EnsembleOnCluster zk() {
+  public EnsembleOnCluster zk() {
     return zk;
   }
 
   /**
    * Returns a client for a Service in this namespace. It retries long enough to survive restarts.
    */
-  CuratorFramework newClient(String service) {
+  public CuratorFramework newClient(String service) {
     var client =
         CuratorFrameworkFactory.newClient(
             "%s.%s.svc.cluster.local:2181".formatted(service, namespace.name()),
@@ -65,17 +65,17 @@ final class TestEnvironment implements AutoCloseable {
   }
 
   /** Returns the Secret that applications need for TLS. */
-  Secret clientTlsSecret() {
+  public Secret clientTlsSecret() {
     return cluster.client().secrets().inNamespace(namespace.name()).withName("zk-client-tls").get();
   }
 
   /** Returns the {@code ZookeeperCluster} of an example in {@code deploy/examples}. */
-  static String exampleManifest(String useCase) throws IOException {
+  public static String exampleManifest(String useCase) throws IOException {
     return Files.readString(Path.of("deploy", "examples", useCase, "cluster.yaml"));
   }
 
   /** Returns the quickstart example with less JIT compilation, to save CPU on a small machine. */
-  static String threeMemberManifest() throws IOException {
+  public static String threeMemberManifest() throws IOException {
     return exampleManifest("quickstart")
         .replace("  jvm:\n", "  jvm:\n    options: [\"-XX:TieredStopAtLevel=1\"]\n");
   }

@@ -4,7 +4,7 @@ import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Namespace;
 
 /** A namespace for one end-to-end test, which enforces the restricted Pod Security level. */
-final class TestNamespace implements AutoCloseable {
+public final class TestNamespace implements AutoCloseable {
   private final RealCluster cluster;
   private final String name;
 
@@ -14,7 +14,7 @@ final class TestNamespace implements AutoCloseable {
   }
 
   /** Creates the namespace, after deleting any that an earlier run has left. */
-  static TestNamespace recreate(RealCluster cluster, String name) {
+  public static TestNamespace recreate(RealCluster cluster, String name) {
     var namespace = new TestNamespace(cluster, name);
     namespace.close();
     cluster

@@ -13,26 +13,26 @@ import org.junit.jupiter.api.TestReporter;
 
 /** Base class for tests that need the three worker nodes of {@code QUORATE_WORKERS=3}. */
 @Tag("workers")
-abstract class WorkersTestBase extends NodeTestBase {
-  static final List<String> WORKERS = List.of("worker-1", "worker-2", "worker-3");
+public abstract class WorkersTestBase extends NodeTestBase {
+  public static final List<String> WORKERS = List.of("worker-1", "worker-2", "worker-3");
 
   /** Injects or ends a fault; see the script for the commands. */
-  static void worker(String... arguments) {
+  public static void worker(String... arguments) {
     Command.run(
         Stream.concat(Stream.of("dev/node/worker"), Stream.of(arguments)).toArray(String[]::new));
   }
 
-  final String nodeOf(String member) {
+  public final String nodeOf(String member) {
     return kubectl("get", "pod", member, "-o=jsonpath={.spec.nodeName}");
   }
 
   /** Replaces the ensemble with a new one on volumes of the given class. */
-  final void startEnsembleOn(String storageClass) throws Exception {
+  protected final void startEnsembleOn(String storageClass) throws Exception {
     startEnsembleWith("size: 1Gi\n      storageClassName: " + storageClass);
   }
 
   /** Replaces the ensemble with a new one, whose manifest has this YAML after {@code data:}. */
-  final void startEnsembleWith(String storage) throws Exception {
+  protected final void startEnsembleWith(String storage) throws Exception {
     zk.delete();
     zk.deleteVolumes();
     zk.apply(TestEnvironment.threeMemberManifest().replace("size: 1Gi", storage));
@@ -40,7 +40,7 @@ abstract class WorkersTestBase extends NodeTestBase {
   }
 
   /** Follows the manual: restarts a member that shares a node, so that it moves to the free one. */
-  final void spreadMembers() {
+  protected final void spreadMembers() {
     zk.awaitReady();
     while (zk.nodes().size() < WORKERS.size()) {
       var member =
@@ -60,7 +60,7 @@ abstract class WorkersTestBase extends NodeTestBase {
   }
 
   /** Runs the steps under client load, and checks that the clients lost nothing. */
-  final void underLoad(TestReporter reporter, Steps steps) throws Exception {
+  protected final void underLoad(TestReporter reporter, Steps steps) throws Exception {
     try (var clients = ClientLoad.start(zk::addresses)) {
       var start = Instant.now();
       steps.run(clients);
@@ -71,17 +71,17 @@ abstract class WorkersTestBase extends NodeTestBase {
   }
 
   /** What a test does while the clients run. */
-  interface Steps {
+  public interface Steps {
     void run(ClientLoad clients) throws Exception;
   }
 
-  final void awaitMoreWrites(ClientLoad clients) {
+  protected final void awaitMoreWrites(ClientLoad clients) {
     int before = clients.acknowledged();
     await("more writes", () -> clients.acknowledged() > before + 50);
   }
 
   /** Waits until {@code kubectl zk doctor} prints all the given parts, and reports its output. */
-  final void awaitDoctor(TestReporter reporter, String... parts) {
+  protected final void awaitDoctor(TestReporter reporter, String... parts) {
     await(() -> {
       var output = cli("doctor", "zk").out();
       assertThat(output.replaceAll("\\s+", " ")).contains(parts);
@@ -89,7 +89,7 @@ abstract class WorkersTestBase extends NodeTestBase {
     });
   }
 
-  final CliRunner.Output cli(String... arguments) {
+  protected final CliRunner.Output cli(String... arguments) {
     return CliRunner.using(cluster.kubeconfig())
         .run(
             Stream.concat(Stream.of(arguments), Stream.of("-n", namespace()))

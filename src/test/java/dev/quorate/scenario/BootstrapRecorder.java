@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Records every watch event about one ensemble while it forms, in order. */
-final class BootstrapRecorder implements AutoCloseable {
+public final class BootstrapRecorder implements AutoCloseable {
   private final ResourceNames resourceNames;
   private final List<Boolean> bootstrapFlags = new ArrayList<>();
   private final List<Boolean> formed = new ArrayList<>();
@@ -30,7 +30,7 @@ final class BootstrapRecorder implements AutoCloseable {
   }
 
   /** Starts recording. Call this before any object of the ensemble exists. */
-  static BootstrapRecorder of(KubernetesClient client, ResourceNames resourceNames) {
+  public static BootstrapRecorder of(KubernetesClient client, ResourceNames resourceNames) {
     var recorder = new BootstrapRecorder(resourceNames);
     recorder.watch(client, StatefulSet.class, recorder::onEvent);
     recorder.watch(client, ConfigMap.class, recorder::onEvent);
@@ -85,22 +85,22 @@ final class BootstrapRecorder implements AutoCloseable {
   }
 
   /** Returns the successive values of the bootstrap flag in the pod template. */
-  synchronized List<Boolean> bootstrapFlags() {
+  public synchronized List<Boolean> bootstrapFlags() {
     return List.copyOf(bootstrapFlags);
   }
 
   /** Returns the successive values of {@code formed} in the membership ConfigMap. */
-  synchronized List<Boolean> formedValues() {
+  public synchronized List<Boolean> formedValues() {
     return List.copyOf(formed);
   }
 
   /** Returns the name and UID of every pod that has existed. */
-  synchronized Set<String> pods() {
+  public synchronized Set<String> pods() {
     return Set.copyOf(pods);
   }
 
   /** Returns the name and UID of every Secret that has existed. */
-  synchronized Set<String> superusers() {
+  public synchronized Set<String> superusers() {
     return Set.copyOf(superusers);
   }
 

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  * A user with all permissions in the client's namespace, who writes resources and reads their
  * status.
  */
-final class ClusterUser {
+public final class ClusterUser {
   private final KubernetesClient client;
   private final Supplier<String> diagnostics;
   private final UnaryOperator<String> adaptManifest;
@@ -35,7 +35,7 @@ final class ClusterUser {
     this(client, diagnostics, UnaryOperator.identity());
   }
 
-  ClusterUser(CampaignPlatform platform) {
+  public ClusterUser(CampaignPlatform platform) {
     this(platform.client(), platform::diagnostics, platform::adapt);
   }
 
@@ -47,7 +47,7 @@ final class ClusterUser {
   }
 
   /** Applies a resource as {@code kubectl apply --server-side} does. */
-  void apply(String yaml) {
+  public void apply(String yaml) {
     client
         .resource(adaptManifest.apply(yaml))
         .fieldManager("user")
@@ -63,11 +63,11 @@ final class ClusterUser {
     client.resource(resource).update();
   }
 
-  Resource<ZookeeperCluster> resource(String name) {
+  public Resource<ZookeeperCluster> resource(String name) {
     return client.resources(ZookeeperCluster.class).withName(name);
   }
 
-  Optional<ZookeeperClusterStatus> status(String name) {
+  public Optional<ZookeeperClusterStatus> status(String name) {
     return Optional.ofNullable(resource(name).get()).map(ZookeeperCluster::getStatus);
   }
 
@@ -76,28 +76,28 @@ final class ClusterUser {
   }
 
   /** Returns the condition as {@code True EnsembleReady}, or an empty string if it is missing. */
-  String condition(String name, String type) {
+  public String condition(String name, String type) {
     return reportedStatus(name).condition(type);
   }
 
   /** Returns all conditions as {@code Ready=True EnsembleReady}. */
-  List<String> conditions(String name) {
+  public List<String> conditions(String name) {
     return reportedStatus(name).conditions().stream()
         .map(c -> "%s=%s %s".formatted(c.type(), c.status(), c.reason()))
         .toList();
   }
 
-  String message(String name, String type) {
+  public String message(String name, String type) {
     return reportedStatus(name).message(type);
   }
 
   /** Returns the leader changes, newest first, as {@code from -> to in epoch: cause}. */
-  List<String> leaderHistory(String name) {
+  public List<String> leaderHistory(String name) {
     return ReportedStatus.leaderHistory(status(name).orElseThrow());
   }
 
   /** Returns the reasons of the events about a cluster. */
-  List<String> eventReasons(String name) {
+  public List<String> eventReasons(String name) {
     return client.events().v1().events().list().getItems().stream()
         .filter(e -> Objects.equals(e.getRegarding().getName(), name))
         .filter(e -> Objects.equals(e.getRegarding().getKind(), "ZookeeperCluster"))
@@ -106,7 +106,7 @@ final class ClusterUser {
   }
 
   /** Waits for events. An event is recorded after the status that it refers to. */
-  void awaitEvents(String name, String... reasons) {
+  public void awaitEvents(String name, String... reasons) {
     Eventually.passes(() -> assertThat(eventReasons(name)).contains(reasons), diagnostics);
   }
 
@@ -115,7 +115,7 @@ final class ClusterUser {
    * status alone is not enough: it is stale right after a failure, and the leader counts a follower
    * shortly before that follower serves clients.
    */
-  void awaitReady(String name) {
+  public void awaitReady(String name) {
     var liveMembers = new MemberQueries(client, name);
     Eventually.holds(
         name + " is Ready",
@@ -124,17 +124,17 @@ final class ClusterUser {
   }
 
   /** Waits until a condition has a value such as {@code False RepairFailed}. */
-  void awaitCondition(String name, String type, String value) {
+  public void awaitCondition(String name, String type, String value) {
     Eventually.passes(
         () -> assertThat(condition(name, type)).as(type).isEqualTo(value), diagnostics);
   }
 
-  boolean isReady(String name) {
+  public boolean isReady(String name) {
     return reportedStatus(name).isReady();
   }
 
   /** Annotates the cluster as {@code kubectl annotate --overwrite} does. */
-  void annotate(String name, String key, String value) {
+  public void annotate(String name, String key, String value) {
     resource(name)
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
@@ -142,7 +142,7 @@ final class ClusterUser {
   }
 
   /** Uses a merge patch, which cannot conflict with a status update of the operator. */
-  void removeAnnotation(String name, String key) {
+  public void removeAnnotation(String name, String key) {
     resource(name)
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
@@ -150,12 +150,12 @@ final class ClusterUser {
   }
 
   /** Annotates a pod as {@code kubectl annotate pod} does. */
-  void annotatePod(String pod, String key, String value) {
+  public void annotatePod(String pod, String key, String value) {
     PodAnnotation.write(client, pod, key, value);
   }
 
   /** Deletes the cluster and waits until only its retained objects are left. */
-  void delete(String name) {
+  public void delete(String name) {
     resource(name).delete();
     Eventually.holds(
         name + " is gone",

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /** Defines when an operator process is killed without warning. */
-sealed interface CrashTrigger {
+public sealed interface CrashTrigger {
 
   long POLL_INTERVAL_NANOS = 2_000_000;
 

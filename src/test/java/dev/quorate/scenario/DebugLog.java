@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
  *
  * @param lines the lines at that level, and their stack traces
  */
-record DebugLog(List<String> lines) {
+public record DebugLog(List<String> lines) {
   private static final Pattern LEVEL = Pattern.compile("^(?:\\S+Z ([A-Z]+) |quorate: )");
 
-  static DebugLog of(List<String> log) {
+  public static DebugLog of(List<String> log) {
     var lines = new ArrayList<String>();
     boolean isDebug = false;
     for (var line : log) {
@@ -35,7 +35,7 @@ record DebugLog(List<String> lines) {
   }
 
   /** Neither the diagnosis nor the explanation of a crash may find anything in these lines. */
-  void assertShowsNoProblem() {
+  public void assertShowsNoProblem() {
     assertThat(lines).isNotEmpty();
     assertThat(lines)
         .filteredOn(line -> !LogEvidence.scan(line).equals(LogEvidence.NONE))
@@ -43,12 +43,12 @@ record DebugLog(List<String> lines) {
     assertThat(lines).filteredOn(line -> CrashCause.of(line).isPresent()).isEmpty();
   }
 
-  void assertLacks(String secret) {
+  public void assertLacks(String secret) {
     assertLacks(secret.getBytes(UTF_8));
   }
 
   /** Also looks for the encodings in which ZooKeeper and its libraries print bytes. */
-  void assertLacks(byte[] secret) {
+  public void assertLacks(byte[] secret) {
     assertThat(lines).isNotEmpty();
     for (var form :
         List.of(

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
  * Reads the settings that a running server really uses, from its own responses and from its command
  * line.
  */
-record EffectiveSettings(LocalCluster cluster, String address, String pod) {
+public record EffectiveSettings(LocalCluster cluster, String address, String pod) {
 
   /**
    * Returns the value of a {@code conf} key, a system property or a JVM option, or the log format.
    */
-  Optional<String> get(String key) {
+  public Optional<String> get(String key) {
     if (key.startsWith("-XX:")) {
       return commandLine()
           .filter(argument -> argument.startsWith(key + "="))
@@ -47,7 +47,7 @@ record EffectiveSettings(LocalCluster cluster, String address, String pod) {
   }
 
   /** Returns all settings of ZooKeeper, except paths and addresses, which differ between pods. */
-  Map<String, String> all() {
+  public Map<String, String> all() {
     var settings = MemberModes.settings(address);
     systemProperties()
         .forEachEntry((key, value) -> {

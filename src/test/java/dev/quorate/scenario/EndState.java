@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * differs between runs: fields that the API server and controllers fill in, secret values, and
  * configuration versions.
  */
-final class EndState {
+public final class EndState {
   private static final List<String> CONTENT_FIELDS = List.of("spec", "data", "immutable", "type");
   private static final List<String> GENERATED_FIELDS =
       List.of("volumeName", "clusterIP", "clusterIPs", "nodeName", RecordKeys.CLUSTER_UID);
@@ -42,7 +42,7 @@ final class EndState {
   private EndState() {}
 
   /** Returns the descriptions by kind and name. */
-  static SortedMap<String, Object> of(KubernetesClient client, String namespace) {
+  public static SortedMap<String, Object> of(KubernetesClient client, String namespace) {
     SortedMap<String, Object> objects = new TreeMap<>();
     for (var type : ClusterObjectReader.TYPES) {
       for (var object : client.resources(type).inNamespace(namespace).list().getItems()) {
@@ -57,7 +57,7 @@ final class EndState {
    * Like {@link #of} for the ensemble {@code zk}, without what records its past: the requests that
    * have run, the history of its data, and the PVCs and Services of members that have left.
    */
-  static SortedMap<String, Object> ofEnsemble(KubernetesClient client, List<String> pods) {
+  public static SortedMap<String, Object> ofEnsemble(KubernetesClient client, List<String> pods) {
     var objects = of(client, client.getNamespace());
     objects.remove("ConfigMap/zk-requests");
     objects.remove("ConfigMap/zk-accepted-spec");
@@ -70,7 +70,7 @@ final class EndState {
   }
 
   /** Lists the paths at which two descriptions differ, each with both values. */
-  static List<String> differences(Object expected, Object actual) {
+  public static List<String> differences(Object expected, Object actual) {
     return differences("", expected, actual).toList();
   }
 

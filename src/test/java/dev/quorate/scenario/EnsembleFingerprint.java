@@ -12,7 +12,7 @@ import java.util.List;
  * @param restarts the total number of container restarts
  * @param epoch the leader's epoch
  */
-record EnsembleFingerprint(
+public record EnsembleFingerprint(
     List<String> objects,
     List<String> pods,
     List<Long> processes,
@@ -20,7 +20,7 @@ record EnsembleFingerprint(
     long epoch,
     List<String> modes) {
 
-  static EnsembleFingerprint of(RunningCluster cluster, String ensemble) {
+  public static EnsembleFingerprint of(RunningCluster cluster, String ensemble) {
     var liveMembers = cluster.liveMembers(ensemble);
     return new EnsembleFingerprint(
         new EnsembleObjects(cluster.local().client(), ensemble).resourceVersions(),

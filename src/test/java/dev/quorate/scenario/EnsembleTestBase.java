@@ -28,27 +28,27 @@ import org.junit.jupiter.api.TestReporter;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class EnsembleTestBase {
-  static final String ZK = "zk";
+public abstract class EnsembleTestBase {
+  public static final String ZK = "zk";
 
-  @AutoClose RunningCluster cluster;
-  KubernetesClient kubernetes;
-  ClusterUser user;
-  LiveMembers liveMembers;
-  MemberFaultInjector memberFaultInjector;
+  @AutoClose protected RunningCluster cluster;
+  protected KubernetesClient kubernetes;
+  protected ClusterUser user;
+  protected LiveMembers liveMembers;
+  protected MemberFaultInjector memberFaultInjector;
 
   /** Null unless the client load was started. */
-  ClientLoad load;
+  protected ClientLoad load;
 
-  static String threeVoters(String extraSpecLine) {
+  public static String threeVoters(String extraSpecLine) {
     return Manifests.ensemble(ZK, 3, extraSpecLine);
   }
 
-  static String threeVoters(String version, String extraSpecLine) {
+  public static String threeVoters(String version, String extraSpecLine) {
     return threeVoters(extraSpecLine).replace(Manifests.VERSION + "\"", version + "\"");
   }
 
-  final void useCluster(RunningCluster running) {
+  protected final void useCluster(RunningCluster running) {
     cluster = running;
     kubernetes = cluster.local().client();
     user = cluster.user();
@@ -59,25 +59,25 @@ abstract class EnsembleTestBase {
   /**
    * Starts a cluster with an operator, applies the manifest, and waits until the ensemble is Ready.
    */
-  final void startEnsemble(String testName, String manifest) {
+  protected final void startEnsemble(String testName, String manifest) {
     useCluster(RunningCluster.withOperator(testName));
     applyAndAwaitReady(manifest);
   }
 
   /** Like {@link #startEnsemble}, but the operator runs the diagnosis every second. */
-  final void startEnsembleWithFastDiagnosis(String testName, String manifest) {
+  protected final void startEnsembleWithFastDiagnosis(String testName, String manifest) {
     useCluster(RunningCluster.withoutOperator(testName));
     cluster.startOperator(RunningCluster.FAST_DIAGNOSIS);
     applyAndAwaitReady(manifest);
   }
 
   /** Like {@link #startEnsemble}, and then starts the client load. */
-  final void startEnsembleUnderLoad(String testName, String manifest) throws Exception {
+  protected final void startEnsembleUnderLoad(String testName, String manifest) throws Exception {
     startEnsemble(testName, manifest);
     startLoad();
   }
 
-  final void applyAndAwaitReady(String manifest) {
+  protected final void applyAndAwaitReady(String manifest) {
     user.apply(manifest);
     user.awaitReady(ZK);
   }
@@ -86,12 +86,12 @@ abstract class EnsembleTestBase {
    * Starts the client load. From then on, the test class fails if an acknowledged write or a
    * session is lost.
    */
-  final void startLoad() throws Exception {
+  protected final void startLoad() throws Exception {
     load = ClientLoad.start(liveMembers::addresses);
   }
 
   @AfterAll
-  final void assertNoAcknowledgedWriteOrSessionLost(TestReporter reporter) throws Exception {
+  protected final void assertNoAcknowledgedWriteOrSessionLost(TestReporter reporter) throws Exception {
     if (load != null) {
       try (var finishedLoad = load) {
         load = null;
@@ -100,7 +100,7 @@ abstract class EnsembleTestBase {
     }
   }
 
-  final void awaitWrites() {
+  protected final void awaitWrites() {
     int acknowledgedBefore = load.acknowledged();
     cluster.await("some writes", () -> load.acknowledged() > acknowledgedBefore + 50);
   }
@@ -108,7 +108,7 @@ abstract class EnsembleTestBase {
   /**
    * Waits until the committed configuration has the given number of voters and no other pods exist.
    */
-  final void awaitVoters(int voters) {
+  protected final void awaitVoters(int voters) {
     cluster.await(() -> {
       assertThat(liveMembers.voters()).isEqualTo(IntStream.rangeClosed(1, voters).boxed().toList());
       assertThat(liveMembers.pods())
@@ -116,14 +116,14 @@ abstract class EnsembleTestBase {
     });
   }
 
-  final Optional<ProblemStatus> findProblem(String rule) {
+  protected final Optional<ProblemStatus> findProblem(String rule) {
     return user.status(ZK).orElseThrow().problems().stream()
         .filter(p -> p.rule().equals(rule))
         .findFirst();
   }
 
   /** Waits until all three pods have been replaced and the ensemble is Ready again. */
-  final void awaitThreeNewPods(List<String> before) {
+  protected final void awaitThreeNewPods(List<String> before) {
     cluster.await(
         () -> assertThat(liveMembers.uids()).hasSize(3).doesNotContainAnyElementsOf(before));
     user.awaitReady(ZK);
@@ -134,7 +134,7 @@ abstract class EnsembleTestBase {
    *
    * @return the versions that the status reported during the rolling restart
    */
-  final Set<String> assertRollingRestart(
+  protected final Set<String> assertRollingRestart(
       String description, Runnable change, TestReporter reporter) {
     var order = liveMembers.followersThenLeader();
     var before = liveMembers.uids();

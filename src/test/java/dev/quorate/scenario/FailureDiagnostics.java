@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
  * Collects the information to read first when an integration test times out: the status of each
  * cluster and the last log lines of the operator and the members.
  */
-final class FailureDiagnostics {
+public final class FailureDiagnostics {
   private static final int TAIL_LINES = 25;
 
   private FailureDiagnostics() {}
 
-  static String of(RunningCluster cluster) {
+  public static String of(RunningCluster cluster) {
     var text = new StringBuilder("operator:\n").append(tail(cluster.operator().outputLines()));
     for (var resource :
         cluster.local().client().resources(ZookeeperCluster.class).list().getItems()) {

@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Uses up the connections of members, and keeps them until it is closed. */
-final class FullMembers implements AutoCloseable {
-  static final String CLIENTS = "127.77.0.1";
+public final class FullMembers implements AutoCloseable {
+  public static final String CLIENTS = "127.77.0.1";
 
   /** Clients with the operator's address share its {@code maxClientCnxns}, as behind NAT. */
-  static final String OPERATOR = "127.0.0.1";
+  public static final String OPERATOR = "127.0.0.1";
 
   private final RunningCluster cluster;
   private final String ensemble;
   private final List<ConnectionFlood> floods = new ArrayList<>();
 
-  FullMembers(RunningCluster cluster, String ensemble) {
+  public FullMembers(RunningCluster cluster, String ensemble) {
     this.cluster = cluster;
     this.ensemble = ensemble;
   }
@@ -25,7 +25,7 @@ final class FullMembers implements AutoCloseable {
   /**
    * Returns when {@code status.blocked} names the limits for each pod, and no such pod is ready.
    */
-  void fill(List<String> pods, int limit, String sourceAddress) {
+  public void fill(List<String> pods, int limit, String sourceAddress) {
     var members = cluster.liveMembers(ensemble);
     for (String pod : pods) {
       var flood = new ConnectionFlood(members.addresses().get(pod));

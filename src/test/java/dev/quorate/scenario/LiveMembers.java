@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Adds to the queries what only the local cluster offers: the members' processes, files and logs.
  */
-final class LiveMembers extends MemberQueries {
+public final class LiveMembers extends MemberQueries {
   private final LocalCluster cluster;
 
   LiveMembers(LocalCluster cluster, String ensemble) {
@@ -23,7 +23,7 @@ final class LiveMembers extends MemberQueries {
    * Returns the configuration versions that a member has committed since its pod started, oldest
    * first.
    */
-  List<String> configVersions(String pod) {
+  public List<String> configVersions(String pod) {
     var conf = cluster.kubelet().volumeDirectory(NAMESPACE, "data-" + pod).resolve("conf");
     try (var files = Files.list(conf)) {
       return files
@@ -38,7 +38,7 @@ final class LiveMembers extends MemberQueries {
   }
 
   /** Returns the process IDs of the members. */
-  List<Long> pids() {
+  public List<Long> pids() {
     return pods().stream()
         .map(pod -> cluster.kubelet().pid(NAMESPACE, pod))
         .flatMap(pid -> pid.stream().boxed())
@@ -46,26 +46,26 @@ final class LiveMembers extends MemberQueries {
   }
 
   /** Kills the processes of the given members simultaneously. Their pods remain. */
-  void kill(List<String> pods) {
+  public void kill(List<String> pods) {
     pods.parallelStream().forEach(p -> cluster.kubelet().signal(NAMESPACE, p, "KILL"));
   }
 
   /** The values that change if any member is disturbed. */
-  record Fingerprint(List<String> pods, List<Long> pids, int restarts, long epoch) {}
+  public record Fingerprint(List<String> pods, List<Long> pids, int restarts, long epoch) {}
 
-  Fingerprint takeFingerprint() {
+  public Fingerprint takeFingerprint() {
     return new Fingerprint(uids(), pids(), restarts(), epoch());
   }
 
   /** Returns the log of all pods with this name, including earlier pods and container runs. */
-  List<String> log(String pod) {
+  public List<String> log(String pod) {
     return cluster.kubelet().logFiles(NAMESPACE, pod).stream()
         .flatMap(LiveMembers::readLines)
         .toList();
   }
 
   /** Returns the decisions of the member's start script, oldest first. */
-  List<String> startDecisions(String pod) {
+  public List<String> startDecisions(String pod) {
     return log(pod).stream()
         .filter(line -> line.matches("quorate: server\\.\\d+ (bootstraps|restarts|joins).*"))
         .map(line -> line.substring("quorate: ".length()))

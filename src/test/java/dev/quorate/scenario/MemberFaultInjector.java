@@ -21,25 +21,25 @@ import java.util.function.Consumer;
  * Injects faults into the members of one ensemble, such as frozen processes, missing DNS names,
  * slow links and damaged disks. To kill a member, use {@link LiveMembers#kill}.
  */
-final class MemberFaultInjector {
+public final class MemberFaultInjector {
   private static final String NAMESPACE = "default";
 
   private final RunningCluster cluster;
   private final Kubelet kubelet;
   private final String ensemble;
 
-  MemberFaultInjector(RunningCluster cluster, String ensemble) {
+  public MemberFaultInjector(RunningCluster cluster, String ensemble) {
     this.cluster = cluster;
     this.kubelet = cluster.local().kubelet();
     this.ensemble = ensemble;
   }
 
   /** Stops the member's processes with SIGSTOP, as if the node had no CPU time for them. */
-  void freeze(String pod) {
+  public void freeze(String pod) {
     kubelet.signal(NAMESPACE, pod, "STOP");
   }
 
-  void thaw(String pod) {
+  public void thaw(String pod) {
     kubelet.signal(NAMESPACE, pod, "CONT");
   }
 
@@ -48,13 +48,13 @@ final class MemberFaultInjector {
    * anything. Returns once the name no longer resolves, because a server that started before then
    * would bind another pod's address.
    */
-  void suspendDns(String pod) {
+  public void suspendDns(String pod) {
     kubelet.hostsFile().hide(dnsName(pod));
     cluster.await(
         () -> assertThat(kubelet.files().hostsFile()).content().doesNotContain(dnsName(pod) + "."));
   }
 
-  void resumeDns(String pod) {
+  public void resumeDns(String pod) {
     kubelet.hostsFile().restore(dnsName(pod));
   }
 
@@ -63,32 +63,32 @@ final class MemberFaultInjector {
   }
 
   /** Kills the container, which restarts in the same pod on an empty disk. */
-  void wipe(String pod) {
+  public void wipe(String pod) {
     kubelet.wipeVolumes(NAMESPACE, pod);
   }
 
   /** Deletes the pod. Its replacement finds an empty volume. */
-  void replaceOnEmptyDisk(String pod) {
+  public void replaceOnEmptyDisk(String pod) {
     replaceOnEmptyDisks(List.of(pod));
   }
 
   /** Deletes the pods. No replacement starts before all of them find empty volumes. */
-  void replaceOnEmptyDisks(List<String> pods) {
+  public void replaceOnEmptyDisks(List<String> pods) {
     replace(pods, pod -> kubelet.wipePvc(NAMESPACE, pvcName(pod)));
   }
 
   /** Deletes the pods. No replacement starts before all of them are gone. */
-  void replaceTogether(List<String> pods) {
+  public void replaceTogether(List<String> pods) {
     replace(pods, _ -> {});
   }
 
   /** Deletes the pod. Its replacement finds a transaction log that ends inside a record. */
-  void replaceOnTruncatedLog(String pod) {
+  public void replaceOnTruncatedLog(String pod) {
     replace(pod, disk -> changeNewestLog(disk, (log, end) -> Arrays.copyOf(log, end - 3)));
   }
 
   /** Deletes the pod. Its replacement finds one wrong bit in its last transaction. */
-  void replaceOnFlippedBit(String pod) {
+  public void replaceOnFlippedBit(String pod) {
     replace(
         pod,
         disk ->
@@ -121,12 +121,12 @@ final class MemberFaultInjector {
   }
 
   /** Deletes the pod. Its replacement finds a database that cannot be read. */
-  void replaceOnCorruptData(String pod) {
+  public void replaceOnCorruptData(String pod) {
     replace(pod, disk -> corruptDatabase(disk.resolve("version-2")));
   }
 
   /** Deletes the pod. Its replacement finds a znode that no other member has. */
-  void replaceOnDivergentData(String pod) {
+  public void replaceOnDivergentData(String pod) {
     replace(pod, DivergentData::addZnode);
   }
 
@@ -134,12 +134,12 @@ final class MemberFaultInjector {
    * Deletes the pod. Its replacement finds a znode with a different value than on the other
    * members.
    */
-  void replaceOnDivergentValue(String pod) {
+  public void replaceOnDivergentValue(String pod) {
     replace(pod, DivergentData::changeValue);
   }
 
   /** Deletes the pod. Its replacement finds the volume that was set aside earlier. */
-  void replaceOnVolume(String pod, Path savedVolume) {
+  public void replaceOnVolume(String pod, Path savedVolume) {
     replace(
         pod,
         disk -> {
@@ -153,7 +153,7 @@ final class MemberFaultInjector {
    *
    * @return the link, which must be closed after calling {@link #resumeDns} for the other member
    */
-  SlowLink replaceBehindSlowLink(String pod, String other, Duration delay) throws IOException {
+  public SlowLink replaceBehindSlowLink(String pod, String other, Duration delay) throws IOException {
     var link = slowLink(other, delay);
     deletePod(pod);
     return link;
@@ -164,7 +164,7 @@ final class MemberFaultInjector {
    *
    * @return the link, which must be closed after calling {@link #resumeDns} for the member
    */
-  SlowLink slowLink(String pod, Duration delay) throws IOException {
+  public SlowLink slowLink(String pod, Duration delay) throws IOException {
     var address = cluster.liveMembers(ensemble).addresses().get(pod);
     var link = new SlowLink(address, delay, ServerLine.QUORUM_PORT, ServerLine.ELECTION_PORT);
     kubelet.hostsFile().redirect(dnsName(pod), link.address());
@@ -172,7 +172,7 @@ final class MemberFaultInjector {
   }
 
   /** Makes the database unreadable for the member's next start. */
-  void corruptData(String pod) throws IOException {
+  public void corruptData(String pod) throws IOException {
     corruptDatabase(kubelet.volumeDirectory(NAMESPACE, pvcName(pod)).resolve("version-2"));
   }
 
@@ -186,12 +186,12 @@ final class MemberFaultInjector {
   }
 
   /** Deletes the pod. Its replacement fails to write to its disk with "No space left on device". */
-  void replaceOnFullDisk(String pod) {
+  public void replaceOnFullDisk(String pod) {
     replace(pod, disk -> Files.createSymbolicLink(firstWrittenFile(disk), Path.of("/dev/full")));
   }
 
   /** Makes the disk writable again after {@link #replaceOnFullDisk}. */
-  void freeDiskSpace(String pod) {
+  public void freeDiskSpace(String pod) {
     try {
       Files.deleteIfExists(firstWrittenFile(kubelet.volumeDirectory(NAMESPACE, pvcName(pod))));
     } catch (IOException e) {
@@ -245,19 +245,19 @@ final class MemberFaultInjector {
   }
 
   /** Returns the PID of the JVM of a serving member. */
-  long serverPid(String pod) {
+  public long serverPid(String pod) {
     return ServerJvm.findPid(kubelet.pid(NAMESPACE, pod).orElseThrow());
   }
 
   /** Delays every synchronous write to the transaction logs of the given members from now on. */
-  void delayDisks(long millis, String... pods) {
+  public void delayDisks(long millis, String... pods) {
     var disk = cluster.slowDisk();
     for (String pod : pods) {
       disk.delay(serverPid(pod), millis);
     }
   }
 
-  void deletePod(String pod) {
+  public void deletePod(String pod) {
     cluster.local().client().pods().inNamespace(NAMESPACE).withName(pod).delete();
   }
 }

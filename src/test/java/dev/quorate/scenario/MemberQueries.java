@@ -25,29 +25,29 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
  * Queries the real state of the members of one ensemble in the client's namespace, independently of
  * the status. It works in any cluster whose pod addresses this machine can reach.
  */
-class MemberQueries {
+public class MemberQueries {
   static final String NAMESPACE = "default";
   private static final int SESSION_MILLIS = 10_000;
 
   private final KubernetesClient client;
   private final String ensemble;
 
-  MemberQueries(KubernetesClient client, String ensemble) {
+  public MemberQueries(KubernetesClient client, String ensemble) {
     this.client = client;
     this.ensemble = ensemble;
   }
 
-  List<Pod> listPods() {
+  public List<Pod> listPods() {
     return client.pods().withLabel(Labels.CLUSTER, ensemble).list().getItems();
   }
 
   /** Returns the names of the existing pods. */
-  List<String> pods() {
+  public List<String> pods() {
     return listPods().stream().map(p -> p.getMetadata().getName()).sorted().toList();
   }
 
   /** Returns the IP addresses by pod name, for the pods that have one. */
-  SortedMap<String, String> addresses() {
+  public SortedMap<String, String> addresses() {
     SortedMap<String, String> addresses = new TreeMap<>();
     for (var pod : listPods()) {
       if (pod.getStatus() != null && pod.getStatus().getPodIP() != null) {
@@ -58,7 +58,7 @@ class MemberQueries {
   }
 
   /** Returns an unauthenticated session with one of the members. */
-  ZooKeeperAdmin connect() throws IOException {
+  public ZooKeeperAdmin connect() throws IOException {
     var servers =
         addresses().values().stream()
             .map(address -> address + ":" + ServerLine.CLIENT_PORT)
@@ -73,34 +73,34 @@ class MemberQueries {
    * Returns the mode that the member reports, for example leader, follower, or {@value
    * MemberModes#NONE}.
    */
-  String mode(String pod) {
+  public String mode(String pod) {
     return Optional.ofNullable(addresses().get(pod))
         .map(MemberModes::modeAt)
         .orElse(MemberModes.NONE);
   }
 
   /** Returns the modes of all members, sorted by pod name. */
-  List<String> modes() {
+  public List<String> modes() {
     return addresses().values().stream().map(MemberModes::modeAt).toList();
   }
 
   /** Whether every existing member serves clients. */
-  boolean allServe() {
+  public boolean allServe() {
     return !modes().contains(MemberModes.NONE);
   }
 
   /** Returns the current leader. Also empty if the leader does not respond in time. */
-  Optional<String> leader() {
+  public Optional<String> leader() {
     return pods().stream().filter(p -> mode(p).equals("leader")).findFirst();
   }
 
   /** Waits until there is a leader and returns it. */
-  String awaitLeader() {
+  public String awaitLeader() {
     return Eventually.awaitPresent("a leader", this::leader);
   }
 
   /** Waits until every existing member is serving and returns the followers. */
-  List<String> followers() {
+  public List<String> followers() {
     return awaitModes().entrySet().stream()
         .filter(member -> member.getValue().equals("follower"))
         .map(Map.Entry::getKey)
@@ -118,14 +118,14 @@ class MemberQueries {
   }
 
   /** Returns the pods in the order of a rolling restart. */
-  List<String> followersThenLeader() {
+  public List<String> followersThenLeader() {
     List<String> order = new ArrayList<>(followers());
     order.add(awaitLeader());
     return order;
   }
 
   /** Waits for a leader and returns its epoch. Every election starts a new epoch. */
-  long epoch() {
+  public long epoch() {
     return Eventually.awaitPresent(
         "a leader that tells its epoch",
         () ->
@@ -138,7 +138,7 @@ class MemberQueries {
    * Waits for a leader among members that do not have the operator's labels yet, and returns its
    * epoch.
    */
-  long epochOf(Map<String, String> addressesByPod) {
+  public long epochOf(Map<String, String> addressesByPod) {
     return Eventually.awaitPresent(
         "a leader that tells its epoch",
         () ->
@@ -153,7 +153,7 @@ class MemberQueries {
    * Whether a member leads in a later epoch than the given one. It may be the previous leader, if
    * that returned quickly.
    */
-  boolean hasLeaderAfterEpoch(long epoch) {
+  public boolean hasLeaderAfterEpoch(long epoch) {
     return leader().filter(pod -> MemberModes.epoch(addresses().get(pod)) > epoch).isPresent();
   }
 
@@ -161,7 +161,7 @@ class MemberQueries {
    * Returns the IDs of the voters in the leader's committed configuration, or an empty list if
    * there is no leader.
    */
-  List<Integer> voters() {
+  public List<Integer> voters() {
     return leader()
         .map(pod -> MemberModes.query(addresses().get(pod), FourLetterCommand.CONF))
         .map(MemberQueries::parseVoters)
@@ -179,17 +179,17 @@ class MemberQueries {
    * Returns how many committed voters the leader does not count as synced, or 0 if there is no
    * leader.
    */
-  int unsyncedVoters() {
+  public int unsyncedVoters() {
     return leader().map(pod -> addresses().get(pod)).map(MemberQueries::unsyncedVoters).orElse(0);
   }
 
   /** Returns the number of sessions in the whole ensemble, or -1 if there is no leader. */
-  int sessionCount() {
+  public int sessionCount() {
     return leaderCounter("zk_global_sessions");
   }
 
   /** Returns the number of ephemeral znodes, or -1 if there is no leader. */
-  int ephemeralCount() {
+  public int ephemeralCount() {
     return leaderCounter("zk_ephemerals_count");
   }
 
@@ -201,7 +201,7 @@ class MemberQueries {
   }
 
   /** Returns a value from the member's {@code mntr} response, or empty if it is missing. */
-  OptionalDouble mntrValue(String pod, String name) {
+  public OptionalDouble mntrValue(String pod, String name) {
     return MemberModes.query(addresses().get(pod), FourLetterCommand.MNTR)
         .lines()
         .filter(line -> line.startsWith(name + "\t"))
@@ -223,12 +223,12 @@ class MemberQueries {
   }
 
   /** Whether the kubelet reports every pod as ready. */
-  boolean podsAreReady() {
+  public boolean podsAreReady() {
     return listPods().stream().allMatch(Readiness::isPodReady);
   }
 
   /** Whether there is a leader that counts every committed voter as synced. */
-  boolean areAllVotersSynced() {
+  public boolean areAllVotersSynced() {
     // The leader also counts a log pod as a follower.
     return leader().isPresent() && unsyncedVoters() <= 0;
   }
@@ -236,19 +236,19 @@ class MemberQueries {
   /**
    * Returns the version of the leader's committed configuration, or empty if there is no leader.
    */
-  Optional<String> configVersion() {
+  public Optional<String> configVersion() {
     return leader()
         .map(pod -> MemberModes.query(addresses().get(pod), FourLetterCommand.CONF))
         .flatMap(conf -> conf.lines().filter(line -> line.startsWith("version=")).findFirst());
   }
 
   /** Waits for a leader and returns the version of its committed configuration. */
-  String awaitConfigVersion() {
+  public String awaitConfigVersion() {
     return Eventually.awaitPresent("a committed configuration", this::configVersion);
   }
 
   /** Returns the total number of container restarts of all members. */
-  int restarts() {
+  public int restarts() {
     return listPods().stream()
         .flatMap(p -> p.getStatus().getContainerStatuses().stream())
         .mapToInt(ContainerStatus::getRestartCount)
@@ -256,7 +256,7 @@ class MemberQueries {
   }
 
   /** Returns the pod UIDs, which change when a pod is replaced. */
-  List<String> uids() {
+  public List<String> uids() {
     return listPods().stream().map(p -> p.getMetadata().getUid()).sorted().toList();
   }
 }

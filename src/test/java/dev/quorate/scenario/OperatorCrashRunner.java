@@ -9,33 +9,33 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /** Starts and kills operators one after another, until one of them has nothing left to do. */
-final class OperatorCrashRunner {
+public final class OperatorCrashRunner {
   /** Two are needed, because one reconciliation may have started before the last write. */
   private static final int RECONCILES_WITHOUT_WRITE = 2;
 
   private final RunningCluster cluster;
   private final String ensemble;
 
-  OperatorCrashRunner(RunningCluster cluster, String ensemble) {
+  public OperatorCrashRunner(RunningCluster cluster, String ensemble) {
     this.cluster = cluster;
     this.ensemble = ensemble;
   }
 
   /** Applies the manifest without any crash and returns the end state. */
-  SortedMap<String, Object> applyWithoutCrashes(String manifest) {
+  public SortedMap<String, Object> applyWithoutCrashes(String manifest) {
     cluster.user().apply(manifest);
     awaitSteadyState();
     return endState();
   }
 
   /** Applies the manifest while one operator after another crashes, and returns those crashes. */
-  List<CrashTrigger> applyWithCrashes(String manifest, Supplier<CrashTrigger> nextCrash) {
+  public List<CrashTrigger> applyWithCrashes(String manifest, Supplier<CrashTrigger> nextCrash) {
     cluster.operator().close();
     cluster.user().apply(manifest);
     return crashUntilSteadyState(Integer.MAX_VALUE, nextCrash);
   }
 
-  SortedMap<String, Object> endState() {
+  public SortedMap<String, Object> endState() {
     return EndState.of(cluster.local().client(), "default");
   }
 
@@ -46,7 +46,7 @@ final class OperatorCrashRunner {
    * @param maxCrashes the maximum number of crashes
    * @return the crashes that happened
    */
-  List<CrashTrigger> crashUntilSteadyState(int maxCrashes, Supplier<CrashTrigger> nextCrash) {
+  public List<CrashTrigger> crashUntilSteadyState(int maxCrashes, Supplier<CrashTrigger> nextCrash) {
     List<CrashTrigger> crashes = new ArrayList<>();
     try {
       while (crashes.size() < maxCrashes) {
@@ -76,7 +76,7 @@ final class OperatorCrashRunner {
   }
 
   /** Waits until the ensemble is in its desired state and the operator has stopped writing. */
-  void awaitSteadyState() {
+  public void awaitSteadyState() {
     cluster.await("Ready and in steady state", new SteadyStateDetector()::isReached);
   }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The requests that the operator has sent, taken from the audit log of the API server. Dry runs are
  * excluded, and so are Lease requests, which are sent constantly and concern no cluster.
  */
-final class OperatorRequests {
+public final class OperatorRequests {
   private final RequestLog requestLog;
 
   OperatorRequests(RequestLog requestLog) {
@@ -23,7 +23,7 @@ final class OperatorRequests {
   }
 
   /** Returns the write requests since the given time, whether or not they changed anything. */
-  List<String> writesSince(Instant time) {
+  public List<String> writesSince(Instant time) {
     return entries(e -> !e.time().isBefore(time) && e.request().isWrite())
         .map(OperatorRequests::format)
         .toList();
@@ -33,7 +33,7 @@ final class OperatorRequests {
    * Returns the pods that the operator has evicted since the given time, in order and without
    * duplicates.
    */
-  List<String> evictedSince(Instant time) {
+  public List<String> evictedSince(Instant time) {
     return since(time).stream()
         .filter(request -> request.startsWith("create pods/eviction "))
         .map(request -> request.substring(request.lastIndexOf(' ') + 1))
@@ -42,7 +42,7 @@ final class OperatorRequests {
   }
 
   /** Returns the number of successful evictions since the given time. */
-  long successfulEvictionsSince(Instant time) {
+  public long successfulEvictionsSince(Instant time) {
     return entries(e -> !e.time().isBefore(time) && e.isSuccessfulWrite())
         .filter(e -> format(e).startsWith("create pods/eviction "))
         .count();
@@ -56,7 +56,7 @@ final class OperatorRequests {
   }
 
   /** Returns when the request was first answered. */
-  Instant firstTime(String request) {
+  public Instant firstTime(String request) {
     return entries(e -> format(e).equals(request)).findFirst().orElseThrow().time();
   }
 

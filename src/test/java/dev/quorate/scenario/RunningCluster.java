@@ -24,12 +24,12 @@ import org.awaitility.core.ThrowingRunnable;
  * A local Kubernetes cluster with an operator process, for integration tests. Its files are kept in
  * {@code target/scenarios} for analyzing failures.
  */
-final class RunningCluster implements AutoCloseable {
+public final class RunningCluster implements AutoCloseable {
   /**
    * An operator setting that runs the diagnosis every second, so that problems are reported within
    * seconds.
    */
-  static final Map<String, String> FAST_DIAGNOSIS = Map.of("QUORATE_DIAGNOSIS_INTERVAL", "1s");
+  public static final Map<String, String> FAST_DIAGNOSIS = Map.of("QUORATE_DIAGNOSIS_INTERVAL", "1s");
 
   private final LocalCluster local;
   private final Path work;
@@ -42,7 +42,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Starts a cluster and an operator. */
-  static RunningCluster withOperator(String testName) {
+  public static RunningCluster withOperator(String testName) {
     var cluster = withoutOperator(testName);
     cluster.startOperator();
     return cluster;
@@ -51,14 +51,14 @@ final class RunningCluster implements AutoCloseable {
   /**
    * Starts a cluster and an operator. Pods are slow to start and to terminate, as on real nodes.
    */
-  static RunningCluster withSlowPods(String testName, PodDelays delays) {
+  public static RunningCluster withSlowPods(String testName, PodDelays delays) {
     var cluster = new RunningCluster(folder(testName), delays);
     cluster.startOperator();
     return cluster;
   }
 
   /** Starts a cluster without an operator. */
-  static RunningCluster withoutOperator(String testName) {
+  public static RunningCluster withoutOperator(String testName) {
     return new RunningCluster(folder(testName), PodDelays.NONE);
   }
 
@@ -67,28 +67,28 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Returns the folder with the logs and volumes. */
-  Path folder() {
+  public Path folder() {
     return work;
   }
 
-  LocalCluster local() {
+  public LocalCluster local() {
     return local;
   }
 
-  ClusterUser user() {
+  public ClusterUser user() {
     return new ClusterUser(local.client(), () -> FailureDiagnostics.of(this));
   }
 
-  LiveMembers liveMembers(String ensemble) {
+  public LiveMembers liveMembers(String ensemble) {
     return new LiveMembers(local, ensemble);
   }
 
   /** Returns a tool that slows down the disks of this cluster's processes. */
-  SlowDisk slowDisk() {
+  public SlowDisk slowDisk() {
     return new SlowDisk(work.resolve("agents"));
   }
 
-  OperatorRequests operatorRequests() {
+  public OperatorRequests operatorRequests() {
     return new OperatorRequests(local.api().requestLog());
   }
 
@@ -96,7 +96,7 @@ final class RunningCluster implements AutoCloseable {
    * Starts an operator and returns immediately. Every operator has the same identity, so it takes
    * over the lease of a killed one without waiting.
    */
-  OperatorJvm startOperator() {
+  public OperatorJvm startOperator() {
     return startOperator(Map.of());
   }
 
@@ -106,7 +106,7 @@ final class RunningCluster implements AutoCloseable {
    * @param settings additional environment variables; unless they set their own thresholds,
    *     slowness of the machine is not reported as a problem
    */
-  OperatorJvm startOperator(Map<String, String> settings) {
+  public OperatorJvm startOperator(Map<String, String> settings) {
     Map<String, String> environment = new TreeMap<>(SlowMachineSettings.OPERATOR_ENV);
     environment.put("QUORATE_RESYNC", "1s");
     environment.put("QUORATE_BACKUP_IMAGE", LocalOperatorImage.NAME);
@@ -122,7 +122,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Returns the most recently started operator. */
-  OperatorJvm operator() {
+  public OperatorJvm operator() {
     return operators.getLast();
   }
 
@@ -130,13 +130,13 @@ final class RunningCluster implements AutoCloseable {
    * Waits until the most recently started operator has logged its metrics port, and returns its
    * metrics.
    */
-  OperatorMetrics operatorMetrics() {
+  public OperatorMetrics operatorMetrics() {
     await("an HTTP endpoint", () -> OperatorMetrics.of(operator()).isPresent());
     return OperatorMetrics.of(operator()).orElseThrow();
   }
 
   /** Waits until the condition is true. The failure message includes diagnostics of the cluster. */
-  void await(String description, Callable<Boolean> condition) {
+  public void await(String description, Callable<Boolean> condition) {
     Eventually.holds(description, condition, () -> FailureDiagnostics.of(this));
   }
 
@@ -144,7 +144,7 @@ final class RunningCluster implements AutoCloseable {
    * Waits until the condition is true, long enough for past events to leave the time window of a
    * diagnostic rule.
    */
-  void awaitAfterDiagnosisWindow(String description, Callable<Boolean> condition) {
+  public void awaitAfterDiagnosisWindow(String description, Callable<Boolean> condition) {
     Eventually.holdsAfterDiagnosisWindow(description, condition, () -> FailureDiagnostics.of(this));
   }
 
@@ -152,7 +152,7 @@ final class RunningCluster implements AutoCloseable {
    * Waits until all assertions pass in the same poll. The failure message includes the last failure
    * and diagnostics of the cluster.
    */
-  void await(ThrowingRunnable assertions) {
+  public void await(ThrowingRunnable assertions) {
     Eventually.passes(assertions, () -> FailureDiagnostics.of(this));
   }
 
@@ -160,7 +160,7 @@ final class RunningCluster implements AutoCloseable {
    * Waits until the condition has held for the given number of consecutive reconciliations, which
    * run once per second. On a slow machine this takes longer and is just as reliable.
    */
-  void awaitThroughout(int reconciles, String description, Callable<Boolean> condition) {
+  public void awaitThroughout(int reconciles, String description, Callable<Boolean> condition) {
     var streak = new ReconcileStreak(this::operatorMetrics);
     await(
         "%s, for %d reconciliations".formatted(description, reconciles),
@@ -168,12 +168,12 @@ final class RunningCluster implements AutoCloseable {
   }
 
   /** Waits for the given number of reconciliations. */
-  void awaitReconciles(int reconciles) {
+  public void awaitReconciles(int reconciles) {
     awaitThroughout(reconciles, "the operator reconciles", () -> true);
   }
 
   /** Waits for the given number of consecutive reconciliations without a write. */
-  void awaitReconcilesWithoutWrites(int reconciles) {
+  public void awaitReconcilesWithoutWrites(int reconciles) {
     var writes = new AtomicInteger();
     awaitThroughout(
         reconciles,

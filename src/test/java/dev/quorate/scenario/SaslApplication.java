@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
  * An application with a ZookeeperUser of type Sasl, which owns the znode of its name. Its programs
  * run as processes in a folder with the files of the user's Secret, as they would in a pod.
  */
-final class SaslApplication {
+public final class SaslApplication {
   /** The first release that the operator allows with Kerberos. */
-  static final String VERSION = "3.9.7";
+  public static final String VERSION = "3.9.7";
 
   private final Path folder;
   private final Path hosts;
@@ -31,7 +31,7 @@ final class SaslApplication {
   }
 
   /** Creates the user and its znode, and waits for the Secret. */
-  static SaslApplication create(RunningCluster cluster, String name, String login)
+  public static SaslApplication create(RunningCluster cluster, String name, String login)
       throws IOException {
     var manifest =
         """
@@ -56,7 +56,7 @@ final class SaslApplication {
   }
 
   /** Also creates the principal, and gives the application its keytab and krb5.conf. */
-  static SaslApplication create(RunningCluster cluster, String name, String principal, Kdc kdc)
+  public static SaslApplication create(RunningCluster cluster, String name, String principal, Kdc kdc)
       throws IOException, InterruptedException {
     var application = create(cluster, name, principal);
     Files.copy(kdc.addPrincipal(principal), application.folder.resolve("keytab"));
@@ -66,30 +66,30 @@ final class SaslApplication {
   }
 
   /** Returns the spec line for Kerberos with the Secret of {@link Kdc#secret}. */
-  static String kerberosSpec(String clients, String principal) {
+  public static String kerberosSpec(String clients, String principal) {
     return "sasl: {clients: %s, kerberos: {principal: %s, secretName: %s}}"
         .formatted(clients, principal, Kdc.SECRET);
   }
 
-  Path path(String file) {
+  public Path path(String file) {
     return folder.resolve(file);
   }
 
-  String read(String file) throws IOException {
+  public String read(String file) throws IOException {
     return Files.readString(folder.resolve(file));
   }
 
-  void write(String file, String text) throws IOException {
+  public void write(String file, String text) throws IOException {
     Files.writeString(folder.resolve(file), text);
   }
 
-  void edit(String file, String from, String to) throws IOException {
+  public void edit(String file, String from, String to) throws IOException {
     assertThat(read(file)).contains(from);
     write(file, read(file).replace(from, to));
   }
 
   /** Runs a command of ZooKeeper's shell below the user's chroot, and returns the output. */
-  String zkCli(String... command) throws IOException, InterruptedException {
+  public String zkCli(String... command) throws IOException, InterruptedException {
     var process =
         java(Path.of(System.getProperty("java.home")), ZooKeeperDistribution.of(VERSION).lib());
     process.command().add("org.apache.zookeeper.ZooKeeperMain");
@@ -100,7 +100,7 @@ final class SaslApplication {
   }
 
   /** Creates the znode {@code /kazoo} with kazoo, and returns the output. */
-  String kazoo() throws IOException, InterruptedException {
+  public String kazoo() throws IOException, InterruptedException {
     var process =
         new ProcessBuilder(
             program("kazoo").resolve("bin/python").toString(),
@@ -116,7 +116,7 @@ final class SaslApplication {
    * Returns the command for a JVM with the jars of a program of {@code dev/install/test-program}.
    * Such software takes the SASL settings of {@code client.properties} as system properties.
    */
-  ProcessBuilder javaWith(String jars, String... arguments) throws IOException {
+  public ProcessBuilder javaWith(String jars, String... arguments) throws IOException {
     var process = java(program("java").resolve("lib/jvm"), program(jars));
     read("client.properties")
         .lines()
@@ -142,7 +142,7 @@ final class SaslApplication {
   }
 
   /** Starts a process, which writes its output to the named file. */
-  Process start(ProcessBuilder process, String log) throws IOException {
+  public Process start(ProcessBuilder process, String log) throws IOException {
     return process
         .directory(folder.toFile())
         .redirectErrorStream(true)
@@ -151,7 +151,7 @@ final class SaslApplication {
   }
 
   /** Runs a process, and returns its output followed by {@code exit code N}. */
-  String run(ProcessBuilder builder) throws IOException, InterruptedException {
+  public String run(ProcessBuilder builder) throws IOException, InterruptedException {
     var process = start(builder, "output");
     try {
       boolean ended = process.waitFor(Eventually.REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -163,7 +163,7 @@ final class SaslApplication {
   }
 
   /** Returns the path of a client program's source file. */
-  static String source(String name) {
+  public static String source(String name) {
     return Path.of("src/test/resources/sasl", name).toAbsolutePath().toString();
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Searches for the private keys and the password of an ensemble in places where they must not
  * appear.
  */
-final class SecretLeakScanner {
+public final class SecretLeakScanner {
   /** Skips the first line of a key, which is the same in all keys of one type. */
   private static final Pattern UNIQUE_KEY_LINE =
       Pattern.compile("-----BEGIN PRIVATE KEY-----\\n.*\\n(.{20,})\\n");
@@ -30,7 +30,7 @@ final class SecretLeakScanner {
    * Returns where secret values were found. Searches all objects other than Secrets, the events,
    * and the logs of all processes.
    */
-  static List<String> findLeaks(RunningCluster cluster, String ensemble, Path work)
+  public static List<String> findLeaks(RunningCluster cluster, String ensemble, Path work)
       throws IOException {
     var client = cluster.local().client();
     var objects = new EnsembleObjects(client, ensemble).all().toList();

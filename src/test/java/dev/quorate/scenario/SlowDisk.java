@@ -17,7 +17,7 @@ import java.util.jar.Manifest;
  * Slows down the disk of a running JVM, and restores it, by delaying every fsync. A slow block
  * device would require privileges on the machine, but the agent {@link FsyncDelayAgent} does not.
  */
-final class SlowDisk {
+public final class SlowDisk {
   private final Path agent;
 
   /**
@@ -50,7 +50,7 @@ final class SlowDisk {
    *
    * @param pid the PID of the JVM
    */
-  void delay(long pid, long millis) {
+  public void delay(long pid, long millis) {
     try {
       var machine = VirtualMachine.attach(Long.toString(pid));
       try {

@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A TCP proxy to a member that delays everything the member sends and preserves the order. */
-final class SlowLink implements Closeable {
+public final class SlowLink implements Closeable {
   private final String memberAddress;
   private final String address;
   private final Duration delay;
@@ -25,7 +25,7 @@ final class SlowLink implements Closeable {
    * @param memberAddress the address to forward to; the proxy listens on the first address of the
    *     same network, which no pod uses
    */
-  SlowLink(String memberAddress, Duration delay, int... ports) throws IOException {
+  public SlowLink(String memberAddress, Duration delay, int... ports) throws IOException {
     this.memberAddress = memberAddress;
     this.address = memberAddress.substring(0, memberAddress.lastIndexOf('.')) + ".1";
     this.delay = delay;
@@ -36,7 +36,7 @@ final class SlowLink implements Closeable {
     }
   }
 
-  String address() {
+  public String address() {
     return address;
   }
 

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
  * when a server dies, so each statement may be wrong until the operator has reconciled, but no
  * longer. The limit is counted in reconciliations, because their duration depends on the machine.
  */
-@SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless lambdas.
+@SuppressWarnings("ImmutableEnumChecker") public // The predicates are stateless lambdas.
 enum StatusInvariant {
   QUORUM_NEEDS_A_LEADER(m -> !m.isConditionTrue("QuorumAvailable") || m.leader().isPresent()),
   A_LEADER_MAKES_QUORUM(m -> m.isConditionTrue("QuorumAvailable") || m.leader().isEmpty()),
@@ -22,7 +22,7 @@ enum StatusInvariant {
    * One reconciliation may have started before the change, and one may time out on a member. The
    * next one must be correct.
    */
-  static final int MAX_STALE_RECONCILES = 3;
+  public static final int MAX_STALE_RECONCILES = 3;
 
   private final Predicate<StatusSample> holds;
 
@@ -33,7 +33,7 @@ enum StatusInvariant {
   /**
    * Returns the largest number of consecutive reconciliations during which the statement was wrong.
    */
-  int longestViolation(List<StatusSample> samples) {
+  public int longestViolation(List<StatusSample> samples) {
     int longest = 0;
     StatusSample first = null;
     for (var sample : samples) {

@@ -18,23 +18,23 @@ import java.util.SortedMap;
  * @param reconciles the number of reconciliations that the operator had completed between the two
  *     reads
  */
-record StatusSample(
+public record StatusSample(
     SortedMap<String, String> modes,
     int unsyncedVoters,
     boolean podsReady,
     int reconciles,
     ZookeeperClusterStatus status) {
 
-  boolean isConditionTrue(String condition) {
+  public boolean isConditionTrue(String condition) {
     return ReportedStatus.condition(status, condition).startsWith("True");
   }
 
-  Optional<String> leader() {
+  public Optional<String> leader() {
     return modes.keySet().stream().filter(pod -> modes.get(pod).equals("leader")).findFirst();
   }
 
   /** Whether there is a leader and every member serves clients. */
-  boolean allMembersServe() {
+  public boolean allMembersServe() {
     return leader().isPresent() && !modes.containsValue(MemberModes.NONE);
   }
 

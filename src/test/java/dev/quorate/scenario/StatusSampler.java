@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * Samples the real state of the servers and the status five times per second, so that tests can
  * compare them.
  */
-final class StatusSampler implements AutoCloseable {
+public final class StatusSampler implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(200);
 
   private final RunningCluster cluster;
@@ -31,7 +31,7 @@ final class StatusSampler implements AutoCloseable {
     this.thread = Thread.ofVirtual().name("witness").start(this::sampleUntilStopped);
   }
 
-  static StatusSampler of(RunningCluster cluster, String ensemble) {
+  public static StatusSampler of(RunningCluster cluster, String ensemble) {
     return new StatusSampler(cluster, ensemble);
   }
 
@@ -69,12 +69,12 @@ final class StatusSampler implements AutoCloseable {
     samples.add(sample);
   }
 
-  synchronized List<StatusSample> samples() {
+  public synchronized List<StatusSample> samples() {
     return List.copyOf(samples);
   }
 
   /** Waits for a new sample that matches. The state must last until it is sampled. */
-  void awaitSample(String description, Predicate<StatusSample> condition) {
+  public void awaitSample(String description, Predicate<StatusSample> condition) {
     int before = samples().size();
     cluster.await(() ->
         assertThat(samples().subList(before, samples().size()))

@@ -35,21 +35,21 @@ import org.apache.zookeeper.common.ZKConfig;
  * Test clients for the ensemble {@code zk}. They connect with the client certificate, with other
  * certificates, or in plaintext.
  */
-final class TlsTestClients {
+public final class TlsTestClients {
 
   private static final int ACCEPT_TIMEOUT_MILLIS = 2_000;
 
   private TlsTestClients() {}
 
   /** Writes over TLS. Returns the reason for a failure, or empty if the write was acknowledged. */
-  static Optional<String> write(RunningCluster cluster, String pod) {
+  public static Optional<String> write(RunningCluster cluster, String pod) {
     var secret =
         cluster.local().client().secrets().inNamespace("default").withName("zk-client-tls");
     return write(cluster, pod, ClientCertificate.ofClients(secret.get().getData()).orElseThrow());
   }
 
   /** Like {@link #write(RunningCluster, String)}, with the given certificate. */
-  static Optional<String> write(RunningCluster cluster, String pod, ClientCertificate certificate) {
+  public static Optional<String> write(RunningCluster cluster, String pod, ClientCertificate certificate) {
     var login = new Login.Anonymous(Optional.of(certificate));
     return write(cluster, pod, ServerLine.TLS_CLIENT_PORT, login);
   }
@@ -57,7 +57,7 @@ final class TlsTestClients {
   /**
    * Writes in plaintext. Returns the reason for a failure, or empty if the write was acknowledged.
    */
-  static Optional<String> writeInPlaintext(RunningCluster cluster, String pod, Login login) {
+  public static Optional<String> writeInPlaintext(RunningCluster cluster, String pod, Login login) {
     return write(cluster, pod, ServerLine.CLIENT_PORT, login);
   }
 
@@ -67,7 +67,7 @@ final class TlsTestClients {
    * @param secret the Secret that contains the certificate
    * @param key the key of the certificate in that Secret
    */
-  static boolean isAcceptedAsPeer(RunningCluster cluster, String pod, String secret, String key)
+  public static boolean isAcceptedAsPeer(RunningCluster cluster, String pod, String secret, String key)
       throws Exception {
     var data =
         cluster.local().client().secrets().inNamespace("default").withName(secret).get().getData();
@@ -104,7 +104,7 @@ final class TlsTestClients {
   /**
    * Returns the subject alternative names of the certificate that a member presents on the port.
    */
-  static String presentedNames(RunningCluster cluster, String pod, int port) throws Exception {
+  public static String presentedNames(RunningCluster cluster, String pod, int port) throws Exception {
     var address = cluster.liveMembers("zk").addresses().get(pod);
     var seen = new AtomicReference<String>("");
     var context = SSLContext.getInstance("TLS");
@@ -118,7 +118,7 @@ final class TlsTestClients {
   }
 
   /** Scrapes a member's metrics as the shipped monitors do. Returns empty if that fails. */
-  static Optional<String> scrapeMetrics(RunningCluster cluster, String pod, boolean encrypted)
+  public static Optional<String> scrapeMetrics(RunningCluster cluster, String pod, boolean encrypted)
       throws Exception {
     var name = pod + ".zk-members.default.svc";
     var address = cluster.liveMembers("zk").addresses().get(pod);

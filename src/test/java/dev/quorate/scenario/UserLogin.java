@@ -22,26 +22,26 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * @param type the type of the user when the copy was made
  * @param secret the decoded data of the Secret
  */
-record UserLogin(String type, Map<String, String> secret) {
+public record UserLogin(String type, Map<String, String> secret) {
   private static final int SESSION_MILLIS = 30_000;
 
-  static UserLogin of(RunningCluster cluster, String user, String type) {
+  public static UserLogin of(RunningCluster cluster, String user, String type) {
     return new UserLogin(
         type, SecretData.decodeAll(UserSession.secretData(cluster, user + "-zookeeper")));
   }
 
-  static UserLogin superuser(RunningCluster cluster) {
+  public static UserLogin superuser(RunningCluster cluster) {
     return new UserLogin(
         "Password", SecretData.decodeAll(UserSession.secretData(cluster, "default/zk-superuser")));
   }
 
   /** Returns the password or the certificate; null if the Secret had none. */
-  String credential() {
+  public String credential() {
     return secret.get(type.equals("Certificate") ? "client.pem" : "password");
   }
 
   /** Opens a session without a chroot. */
-  Session connect(RunningCluster cluster) throws IOException {
+  public Session connect(RunningCluster cluster) throws IOException {
     var config =
         type.equals("Sasl")
             ? SaslClientConfig.ofJaas(secret.get("jaas.conf"))
@@ -74,19 +74,19 @@ record UserLogin(String type, Map<String, String> secret) {
   }
 
   /** A session that finds out its permissions by using them. */
-  record Session(ZooKeeper client) implements AutoCloseable {
+  public record Session(ZooKeeper client) implements AutoCloseable {
     private interface Request {
       void send() throws KeeperException, InterruptedException;
     }
 
     /** Returns {@code r} for reading, {@code w} for writing, both, or an empty string. */
-    String permissions(String path) throws KeeperException, InterruptedException {
+    public String permissions(String path) throws KeeperException, InterruptedException {
       return (isAllowed(() -> client.getData(path, false, null)) ? "r" : "")
           + (isAllowed(() -> client.setData(path, new byte[1], -1)) ? "w" : "");
     }
 
     /** Tries to delete a znode without children, and to create it again as its own. */
-    boolean canReplace(String path) throws KeeperException, InterruptedException {
+    public boolean canReplace(String path) throws KeeperException, InterruptedException {
       return isAllowed(() ->
           client.multi(
               List.of(

@@ -20,7 +20,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * The session of an application that authenticates with the Secret of its {@code ZookeeperUser} and
  * uses its path as the chroot.
  */
-final class UserSession implements AutoCloseable {
+public final class UserSession implements AutoCloseable {
   private final ZooKeeper client;
 
   private UserSession(ZooKeeper client) {
@@ -31,20 +31,20 @@ final class UserSession implements AutoCloseable {
   /**
    * @param path the chroot; empty for the root
    */
-  static UserSession anonymous(RunningCluster cluster, String path) throws IOException {
+  public static UserSession anonymous(RunningCluster cluster, String path) throws IOException {
     return new UserSession(new ZooKeeper(server(cluster, "2181") + path, 10_000, _ -> {}));
   }
 
   /**
    * @param secret the user's Secret, as {@code namespace/name}
    */
-  static UserSession of(RunningCluster cluster, String secret) throws IOException {
+  public static UserSession of(RunningCluster cluster, String secret) throws IOException {
     var path = SecretData.decode(secretData(cluster, secret), "ZOOKEEPER_CHROOT").orElseThrow();
     return withChroot(cluster, secret, path);
   }
 
   /** Opens a session for the user's Secret with a different chroot. */
-  static UserSession withChroot(RunningCluster cluster, String secret, String path)
+  public static UserSession withChroot(RunningCluster cluster, String secret, String path)
       throws IOException {
     var data = secretData(cluster, secret);
     var texts = SecretData.decodeAll(data);
@@ -74,7 +74,7 @@ final class UserSession implements AutoCloseable {
     return session;
   }
 
-  static Map<String, String> secretData(RunningCluster cluster, String secret) {
+  public static Map<String, String> secretData(RunningCluster cluster, String secret) {
     var parts = secret.split("/", 2);
     return cluster
         .local()
@@ -98,17 +98,17 @@ final class UserSession implements AutoCloseable {
   }
 
   /** Creates a znode that only its creator may access. */
-  void create(String path) throws KeeperException, InterruptedException {
+  public void create(String path) throws KeeperException, InterruptedException {
     client.create(path, new byte[1], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
   }
 
   /** Creates a znode with the open ACL, as many clients do. */
-  void createOpen(String path) throws KeeperException, InterruptedException {
+  public void createOpen(String path) throws KeeperException, InterruptedException {
     client.create(path, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
   /** Creates znodes with the open ACL in one transaction. */
-  void createOpen(List<String> paths) throws KeeperException, InterruptedException {
+  public void createOpen(List<String> paths) throws KeeperException, InterruptedException {
     var acl = ZooDefs.Ids.OPEN_ACL_UNSAFE;
     client.multi(
         paths.stream()
@@ -120,23 +120,23 @@ final class UserSession implements AutoCloseable {
    * Creates an empty znode with the open ACL, like a client that only wants to occupy the path
    * first.
    */
-  void createEmptyOpen(String path) throws KeeperException, InterruptedException {
+  public void createEmptyOpen(String path) throws KeeperException, InterruptedException {
     client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
-  void write(String path) throws KeeperException, InterruptedException {
+  public void write(String path) throws KeeperException, InterruptedException {
     client.setData(path, new byte[1], -1);
   }
 
-  void delete(String path) throws KeeperException, InterruptedException {
+  public void delete(String path) throws KeeperException, InterruptedException {
     client.delete(path, -1);
   }
 
-  byte[] read(String path) throws KeeperException, InterruptedException {
+  public byte[] read(String path) throws KeeperException, InterruptedException {
     return client.getData(path, false, null);
   }
 
-  boolean canRead(String path) throws KeeperException, InterruptedException {
+  public boolean canRead(String path) throws KeeperException, InterruptedException {
     try {
       read(path);
       return true;
@@ -145,7 +145,7 @@ final class UserSession implements AutoCloseable {
     }
   }
 
-  boolean exists(String path) throws KeeperException, InterruptedException {
+  public boolean exists(String path) throws KeeperException, InterruptedException {
     return client.exists(path, false) != null;
   }
 

@@ -34,7 +34,7 @@ public record UserShell(Path kubeconfig, Path programs) {
   /** The exit code and output of a command. */
   public record Output(int exitCode, String text) {}
 
-  Process start(String command) throws IOException {
+  public Process start(String command) throws IOException {
     var builder = new ProcessBuilder("bash", "-c", command).redirectErrorStream(true);
     builder.environment().put("KUBECONFIG", kubeconfig.toString());
     builder
@@ -59,7 +59,7 @@ public record UserShell(Path kubeconfig, Path programs) {
   }
 
   /** Writes the YAML to a file and applies it. */
-  void apply(String yaml) throws IOException {
+  public void apply(String yaml) throws IOException {
     var file = Files.writeString(Files.createTempFile(programs, "applied", ".yaml"), yaml);
     runOrFail("kubectl apply -f " + file);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Reads and writes the files in which {@link AnswerRecorder} stores the responses of real servers.
  */
-final class RecordedAnswers {
+public final class RecordedAnswers {
   static final Path FOLDER = Path.of("src/test/resources/zookeeper/words");
 
   private static final String NO_ANSWER = "(no answer: ";
@@ -18,7 +18,7 @@ final class RecordedAnswers {
   private RecordedAnswers() {}
 
   /** Returns the recorded ZooKeeper versions, sorted by name. */
-  static List<String> versions() {
+  public static List<String> versions() {
     return subdirectoryNames(FOLDER);
   }
 
@@ -53,7 +53,7 @@ final class RecordedAnswers {
   }
 
   /** Returns the recorded response verbatim. */
-  static String text(String version, String state, FourLetterCommand fourLetterCommand) {
+  public static String text(String version, String state, FourLetterCommand fourLetterCommand) {
     try {
       return Files.readString(
           FOLDER.resolve(version).resolve(state).resolve(fourLetterCommand.text() + ".txt"));

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A TCP server on the loopback address that runs a test's script for every connection. */
-final class ScriptedServer implements AutoCloseable {
-  static final String HOST = "127.0.0.1";
+public final class ScriptedServer implements AutoCloseable {
+  public static final String HOST = "127.0.0.1";
 
   /**
    * Handles one accepted connection. The connection is closed at the end of the test at the latest.
    */
   @FunctionalInterface
-  interface Script {
+  public interface Script {
     void run(Socket connection) throws Exception;
   }
 
@@ -27,7 +27,7 @@ final class ScriptedServer implements AutoCloseable {
     this.server = server;
   }
 
-  static ScriptedServer running(Script script) {
+  public static ScriptedServer running(Script script) {
     var server = new ScriptedServer(listen(50));
     Thread.ofVirtual().start(() -> server.serve(script));
     return server;
@@ -55,13 +55,13 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   /** Returns a port on which nothing listens. */
-  static int closedPort() throws IOException {
+  public static int closedPort() throws IOException {
     try (var server = listen(1)) {
       return server.getLocalPort();
     }
   }
 
-  int port() {
+  public int port() {
     return server.getLocalPort();
   }
 

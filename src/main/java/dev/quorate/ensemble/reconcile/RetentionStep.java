@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * <p>The deletion protection cannot see the PVCs, so it reads {@code status.deletesPvcsOf}. That
  * field names a role before the resource owns one of its PVCs, and until it owns none.
  */
-final class RetentionStep {
+public final class RetentionStep {
   /** Kubernetes updates the same PVCs after a change of the StatefulSet's policy. */
   private static final int MAX_ATTEMPTS = 5;
 
@@ -47,24 +47,24 @@ final class RetentionStep {
     }
   }
 
-  RetentionStep(ZookeeperCluster cluster, ResourceNames names, Context<ZookeeperCluster> context) {
+  public RetentionStep(ZookeeperCluster cluster, ResourceNames names, Context<ZookeeperCluster> context) {
     this.cluster = cluster;
     this.names = names;
     this.context = context;
   }
 
   /** Applies a change to {@code Retain}, and maintains a {@code Delete} that is in effect. */
-  void runInEveryState() {
+  public void runInEveryState() {
     run(false);
   }
 
   /** Also applies a change to {@code Delete}. */
-  void runForAppliedSpec() {
+  public void runForAppliedSpec() {
     run(true);
   }
 
   /** Returns why the retention is not in effect; empty if no request was rejected. */
-  Optional<Blocker> findBlocker() {
+  public Optional<Blocker> findBlocker() {
     return rejections.stream()
         .findFirst()
         .map(rejection ->

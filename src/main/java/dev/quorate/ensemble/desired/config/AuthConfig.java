@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * The zoo.cfg keys and the JAAS section for an {@link AuthStage}. The start script adds the paths
  * of the files.
  */
-final class AuthConfig {
+public final class AuthConfig {
   private static final ZooKeeperVersion V3_9_6 = new ZooKeeperVersion(3, 9, 6);
 
   private AuthConfig() {}
@@ -69,7 +69,7 @@ final class AuthConfig {
   /**
    * Returns the keys with which a server can communicate with the servers of an adopted ensemble.
    */
-  static SortedMap<String, String> betweenServers(AuthStage stage) {
+  public static SortedMap<String, String> betweenServers(AuthStage stage) {
     var keys = new TreeMap<String, String>();
     if (stage.trustsPreviousCa()) {
       // The previous certificate may have an RSA key, and need not name the members.

@@ -81,7 +81,7 @@ public final class TlsConfig {
             .isPresent();
   }
 
-  static SortedMap<String, String> of(Ensemble ensemble, Security security) {
+  public static SortedMap<String, String> of(Ensemble ensemble, Security security) {
     var keys = new TreeMap<String, String>();
     if (!security.tls().usesTls()) {
       return keys;

@@ -24,11 +24,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Builds what all job pods have in common, such as their placement and their probes. */
-final class JobPod {
+public final class JobPod {
   private JobPod() {}
 
   /** Builds the container of a job that reads the backup storage and has a temporary folder. */
-  static ContainerBuilder containerWithStorage(
+  public static ContainerBuilder containerWithStorage(
       JobImage image, String command, Record task, BackupStorage storage) {
     return new ContainerBuilder(BackupProgram.container(image, command))
         .withName(ResourceKeys.BACKUP_CONTAINER)
@@ -38,7 +38,7 @@ final class JobPod {
   }
 
   /** Returns the volumes that a {@link #containerWithStorage} mounts. */
-  static List<Volume> volumesWithStorage(BackupStorage storage) {
+  public static List<Volume> volumesWithStorage(BackupStorage storage) {
     return Stream.concat(
             BackupStorageAccess.volumes(storage).stream(),
             Stream.of(MemberVolumes.emptyDir(MemberMount.TMP)))
@@ -46,12 +46,12 @@ final class JobPod {
   }
 
   /** Returns what {@code storage.pod} and {@code spec.commonMetadata} add to a pod. */
-  static BackupStorage.PodIdentity identity(Ensemble ensemble, BackupStorage storage) {
+  public static BackupStorage.PodIdentity identity(Ensemble ensemble, BackupStorage storage) {
     return storage.identity().withDefaults(ensemble.commonMetadata());
   }
 
   /** Completes a pod that is not restarted, and that Kubernetes stops at a deadline. */
-  static Pod runOnce(PodBuilder pod, long deadlineSeconds) {
+  public static Pod runOnce(PodBuilder pod, long deadlineSeconds) {
     return pod.editSpec()
         .withRestartPolicy("Never")
         .withActiveDeadlineSeconds(deadlineSeconds)
@@ -64,7 +64,7 @@ final class JobPod {
    *
    * @param inherited the result of {@link JobPodSpec}
    */
-  static PodBuilder standalonePod(
+  public static PodBuilder standalonePod(
       Container container,
       ObjectMeta metadata,
       PodSpec inherited,
@@ -88,7 +88,7 @@ final class JobPod {
   }
 
   /** Hashes what decides whether and where a pod can start, regardless of its task. */
-  static String revision(
+  public static String revision(
       Container container, PodSpec inherited, BackupStorage.PodIdentity identity) {
     return fingerprint(
         identity,

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
  * only copy of the last writes. The kubelet records a warning event for every failed attempt, so no
  * attempt may fail during a normal start.
  */
-final class JobProbes {
+public final class JobProbes {
   /** As long as the job itself waits for the leader's data. */
   private static final int ARCHIVER_START_SECONDS = 30 * 60;
 
@@ -42,7 +42,7 @@ final class JobProbes {
    * minute. The startup probe waits for that state, because the readiness probe would fail until
    * then.
    */
-  static Container forLogArchiver(Container container) {
+  public static Container forLogArchiver(Container container) {
     return container
         .edit()
         .withStartupProbe(

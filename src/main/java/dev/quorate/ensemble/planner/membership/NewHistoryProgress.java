@@ -15,11 +15,11 @@ import java.util.Optional;
  * ConfigMap contains its ID: that ConfigMap is written while no member runs, and it survives an
  * operator restart.
  */
-final class NewHistoryProgress {
+public final class NewHistoryProgress {
   private NewHistoryProgress() {}
 
   /** Returns the requested history if it has not started yet. */
-  static Optional<NewHistoryRequest> findRequested(Ensemble ensemble, ObservedState state) {
+  public static Optional<NewHistoryRequest> findRequested(Ensemble ensemble, ObservedState state) {
     return ensemble
         .requests()
         .newHistory()
@@ -30,7 +30,7 @@ final class NewHistoryProgress {
   /**
    * Returns the requested history if its preconditions hold, so that members are stopped for it.
    */
-  static Optional<NewHistoryRequest> findReadyToStart(Ensemble ensemble, ObservedState state) {
+  public static Optional<NewHistoryRequest> findReadyToStart(Ensemble ensemble, ObservedState state) {
     return findRequested(ensemble, state)
         .filter(request ->
             request
@@ -42,7 +42,7 @@ final class NewHistoryProgress {
   }
 
   /** Whether the members must stay stopped. A recovery of ephemeral data stops no pod. */
-  static boolean keepsMembersStopped(Ensemble ensemble, ObservedState state) {
+  public static boolean keepsMembersStopped(Ensemble ensemble, ObservedState state) {
     return findReadyToStart(ensemble, state)
         .filter(request -> request.backup().isPresent() || !ensemble.hasEphemeralStorage())
         .isPresent();
@@ -56,7 +56,7 @@ final class NewHistoryProgress {
    * Whether the next pod restores a backup to its volume. This holds from the time when all pods
    * have stopped until the restored member serves.
    */
-  static boolean isRestoring(Ensemble ensemble, ObservedState state) {
+  public static boolean isRestoring(Ensemble ensemble, ObservedState state) {
     return ensemble
         .requests()
         .newHistory()
@@ -71,7 +71,7 @@ final class NewHistoryProgress {
    * restore has no request, so the membership ConfigMap carries this fact past the first quorum.
    * Like a request, it expires, because it holds back restarts that the second voter may need.
    */
-  static boolean awaitsSecondVoterOfNewEnsemble(
+  public static boolean awaitsSecondVoterOfNewEnsemble(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
     if (ensemble.voters() == 1) {
       return false;

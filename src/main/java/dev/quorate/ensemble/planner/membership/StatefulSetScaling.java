@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Maps members to the replica count of a StatefulSet, and builds scaled copies of it. A StatefulSet
  * always creates the ordinals from 0 upwards, so the highest ordinal determines the count.
  */
-final class StatefulSetScaling {
+public final class StatefulSetScaling {
   private StatefulSetScaling() {}
 
   /**
@@ -52,7 +52,7 @@ final class StatefulSetScaling {
   }
 
   /** Returns the StatefulSet to apply, with the given replica count. Scaling releases no change. */
-  static StatefulSet withReplicas(Role role, PlanInput input, int replicas) {
+  public static StatefulSet withReplicas(Role role, PlanInput input, int replicas) {
     var desired = input.desired().statefulSet(role).orElseThrow();
     var set =
         PendingTemplate.of(input, role)
@@ -65,7 +65,7 @@ final class StatefulSetScaling {
         .build();
   }
 
-  static StatefulSet withZeroReplicas(Role role, PlanInput input) {
+  public static StatefulSet withZeroReplicas(Role role, PlanInput input) {
     return withReplicas(role, input, 0);
   }
 }
