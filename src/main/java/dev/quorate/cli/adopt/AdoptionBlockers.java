@@ -1,6 +1,5 @@
 package dev.quorate.cli.adopt;
 
-import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.ShortHostNames;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
@@ -11,6 +10,7 @@ import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.ensemble.validation.rule.OriginRules;
+import dev.quorate.migration.carryover.TakeoverBlockers;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerIdMapping;

@@ -1,7 +1,6 @@
 package dev.quorate.cli.adopt;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.cli.adopt.manifest.AdoptionManifest;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
@@ -9,6 +8,7 @@ import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.ensemble.certificate.ExternalServerCertificate;
 import dev.quorate.ensemble.certificate.MemberCredentials;
 import dev.quorate.ensemble.validation.AuthMapper;
+import dev.quorate.migration.carryover.TakeoverBlockers;
 import dev.quorate.model.SecretData;
 import java.security.GeneralSecurityException;
 import java.time.Instant;

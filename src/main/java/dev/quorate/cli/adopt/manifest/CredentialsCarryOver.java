@@ -3,9 +3,9 @@ package dev.quorate.cli.adopt.manifest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.adopt.source.SourceCredentials;
 import dev.quorate.ensemble.validation.context.VersionTable;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import dev.quorate.model.ServerLine;

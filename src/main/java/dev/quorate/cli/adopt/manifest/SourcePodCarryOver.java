@@ -1,10 +1,10 @@
 package dev.quorate.cli.adopt.manifest;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import dev.quorate.carryover.PodCarryOver;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
+import dev.quorate.migration.carryover.PodCarryOver;
 import dev.quorate.model.Labels;
 import dev.quorate.model.PodSecurityDefaults;
 import io.fabric8.kubernetes.api.model.Container;

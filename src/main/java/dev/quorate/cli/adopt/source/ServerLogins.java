@@ -3,7 +3,7 @@ package dev.quorate.cli.adopt.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.KerberosNames;
-import dev.quorate.carryover.ServerSettings;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.AuthToLocalRule;
 import dev.quorate.model.Jaas;
 import dev.quorate.model.ResourceKeys;

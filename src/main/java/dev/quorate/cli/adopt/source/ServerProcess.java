@@ -1,9 +1,9 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.migration.carryover.ServerSettings;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

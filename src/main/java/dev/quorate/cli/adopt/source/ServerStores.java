@@ -2,8 +2,8 @@ package dev.quorate.cli.adopt.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.certificate.KeyStoreFile;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.migration.carryover.ServerSettings;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.rule.OriginRules;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerMode;

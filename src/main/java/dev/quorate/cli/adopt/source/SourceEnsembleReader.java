@@ -1,11 +1,11 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;

@@ -1,6 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.PravegaOperator;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;

@@ -1,6 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;
 import java.util.List;

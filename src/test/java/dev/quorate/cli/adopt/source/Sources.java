@@ -1,9 +1,9 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.adopt.AdoptionCheck;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.migration.carryover.ServerSettings;
 import dev.quorate.model.DataSize;
 import dev.quorate.model.ServerMode;
 import dev.quorate.testing.SourceKind;
