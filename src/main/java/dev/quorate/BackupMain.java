@@ -1,7 +1,7 @@
 package dev.quorate;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.quorate.backup.Directories;
+import dev.quorate.backup.format.Directories;
 import dev.quorate.backup.job.BackupJob;
 import dev.quorate.backup.job.BackupReader;
 import dev.quorate.backup.job.BackupStorageFactory;
@@ -13,10 +13,10 @@ import dev.quorate.backup.job.RestoreJob;
 import dev.quorate.backup.job.SecretCheck;
 import dev.quorate.backup.job.StorageCheckJob;
 import dev.quorate.backup.subtree.SubtreeJob;
+import dev.quorate.backup.task.RestoreCheckResult;
+import dev.quorate.backup.task.SubtreeResult;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.RestoreTrialResult;
-import dev.quorate.model.job.RestoreCheckResult;
-import dev.quorate.model.job.SubtreeResult;
+import dev.quorate.model.job.RestoreTrialResult;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.operator.IpFamilyPreference;
 import dev.quorate.operator.config.OperatorConfig;

@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.model.job.RestoreSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.model.job.RestoreSource;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.quorate.operator;
 
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.write.ApiRejection;

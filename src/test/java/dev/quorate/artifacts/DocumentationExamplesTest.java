@@ -16,7 +16,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.testing.CodeBlock;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import dev.quorate.testing.CloudEmulator;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.scenario.DivergentData;
 import dev.quorate.scenario.load.ClientLoad;

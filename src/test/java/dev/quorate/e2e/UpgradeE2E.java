@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.backup.task.ArchiveCoverage;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.model.Labels;
-import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.scenario.load.ClientLoad;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.quorate.mistakes;
 
 import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import dev.quorate.scenario.UserShell;
 import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.ExternalCa;

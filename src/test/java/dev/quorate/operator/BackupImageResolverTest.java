@@ -2,7 +2,7 @@ package dev.quorate.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.operator.config.OperatorConfig;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

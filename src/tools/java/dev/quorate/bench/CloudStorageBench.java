@@ -2,7 +2,7 @@ package dev.quorate.bench;
 
 import dev.quorate.bench.PageRows.Figure;
 import dev.quorate.local.controllers.Directories;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.S3TestServer;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.quorate.image;
 
-import dev.quorate.backup.Directories;
+import dev.quorate.backup.format.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

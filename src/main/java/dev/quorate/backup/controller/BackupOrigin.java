@@ -1,8 +1,8 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.api.ZookeeperBackup;
-import dev.quorate.model.job.BackupTask;
-import dev.quorate.model.job.BackupTask.Mode;
+import dev.quorate.backup.task.BackupTask;
+import dev.quorate.backup.task.BackupTask.Mode;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;

@@ -2,7 +2,8 @@ package dev.quorate.backup.controller;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperBackup;
-import dev.quorate.ensemble.desired.job.BackupPod;
+import dev.quorate.backup.controller.pod.BackupPod;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.ensemble.desired.pod.BackupPvcAffinity;
 import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
@@ -13,7 +14,6 @@ import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupEnvVar;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ApiRejection;

@@ -2,7 +2,8 @@ package dev.quorate.backup.controller;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.backup.controller.JobPodPlan.Goal;
-import dev.quorate.ensemble.desired.job.BackupPod;
+import dev.quorate.backup.controller.pod.BackupPod;
+import dev.quorate.backup.task.ArchiveBacklog;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
@@ -11,7 +12,6 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
-import dev.quorate.model.job.ArchiveBacklog;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;

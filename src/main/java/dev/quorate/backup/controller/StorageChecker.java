@@ -3,7 +3,7 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.backup.controller.JobPodPlan.Goal;
-import dev.quorate.ensemble.desired.job.StorageCheckPod;
+import dev.quorate.backup.controller.pod.StorageCheckPod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;

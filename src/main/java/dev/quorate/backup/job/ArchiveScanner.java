@@ -1,15 +1,15 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
+import dev.quorate.backup.format.Directories;
 import dev.quorate.backup.storage.BackupListing;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
-import dev.quorate.model.job.ArchiveCoverage;
-import dev.quorate.model.job.ArchiveCoverage.Range;
-import dev.quorate.model.job.BackupTask;
+import dev.quorate.backup.task.ArchiveCoverage;
+import dev.quorate.backup.task.ArchiveCoverage.Range;
+import dev.quorate.backup.task.BackupTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
-import dev.quorate.model.job.BackupTask;
+import dev.quorate.backup.task.BackupTask;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.DataSummary;
-import dev.quorate.backup.ObservedDatabase;
+import dev.quorate.backup.format.DataSummary;
+import dev.quorate.backup.format.ObservedDatabase;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.job.BackupTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.model.job.BackupStep;
+import dev.quorate.backup.task.BackupStep;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

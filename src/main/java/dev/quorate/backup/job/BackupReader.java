@@ -1,8 +1,8 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.BackupFile;
-import dev.quorate.backup.MemberCapacityCheck;
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.BackupFile;
+import dev.quorate.backup.format.MemberCapacityCheck;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.ArchivedFileException;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
@@ -10,10 +10,10 @@ import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.DamagedFileException;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
-import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreResult;
+import dev.quorate.model.job.RestoreSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

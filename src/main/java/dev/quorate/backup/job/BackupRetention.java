@@ -1,7 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.StoredBackup;
-import dev.quorate.model.job.BackupTask;
+import dev.quorate.backup.task.BackupTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

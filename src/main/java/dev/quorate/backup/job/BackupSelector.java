@@ -1,6 +1,6 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.BackupListing;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;

@@ -1,7 +1,7 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.TxnLogFiles;
 import dev.quorate.model.ByteSize;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,18 +1,18 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.BackgroundTask;
-import dev.quorate.backup.BackupFile;
-import dev.quorate.backup.DataSummary;
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.ObservedDatabase;
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.BackgroundTask;
+import dev.quorate.backup.format.BackupFile;
+import dev.quorate.backup.format.DataSummary;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.ObservedDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
+import dev.quorate.backup.task.BackupStep;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.model.ByteSize;
-import dev.quorate.model.job.BackupStep;
-import dev.quorate.model.job.BackupTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

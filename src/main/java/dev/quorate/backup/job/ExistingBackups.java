@@ -4,7 +4,7 @@ import dev.quorate.backup.storage.ArchivedFileException;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DamagedFileException;
 import dev.quorate.backup.storage.StoredBackup;
-import dev.quorate.model.job.BackupTask;
+import dev.quorate.backup.task.BackupTask;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

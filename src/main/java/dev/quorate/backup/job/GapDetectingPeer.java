@@ -1,7 +1,7 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.EpochChangeCheck;
-import dev.quorate.backup.ObservedDatabase;
+import dev.quorate.backup.format.EpochChangeCheck;
+import dev.quorate.backup.format.ObservedDatabase;
 import dev.quorate.model.HistoryEpochs;
 import dev.quorate.zookeeper.LogUploadRequest;
 import java.io.File;

@@ -1,15 +1,15 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.MountedSecret;
+import dev.quorate.backup.format.MountedSecret;
 import dev.quorate.backup.storage.BackupKey;
-import dev.quorate.model.BackupStorage;
+import dev.quorate.backup.task.BackupTask;
+import dev.quorate.backup.task.StorageCheckTask;
+import dev.quorate.backup.task.SubtreeTask;
 import dev.quorate.model.job.BackupEnvVar;
-import dev.quorate.model.job.BackupTask;
+import dev.quorate.model.job.BackupStorage;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreTask;
 import dev.quorate.model.job.SecretMounts;
-import dev.quorate.model.job.StorageCheckTask;
-import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.MissingTransactionsException;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.MissingTransactionsException;
 import dev.quorate.backup.job.LogArchiveBootstrap.StartPosition;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.TransactionLogArchive;
-import dev.quorate.model.job.ArchiveBacklog;
-import dev.quorate.model.job.BackupTask;
+import dev.quorate.backup.task.ArchiveBacklog;
+import dev.quorate.backup.task.BackupTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.OfflineDatabase;
+import dev.quorate.backup.format.TxnLogFiles;
 import dev.quorate.backup.storage.ArchivedFileException;
 import dev.quorate.backup.storage.DamagedFileException;
 import dev.quorate.backup.storage.TransactionLogArchive;

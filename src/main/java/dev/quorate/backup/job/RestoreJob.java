@@ -1,7 +1,7 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.Fsync;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.Fsync;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.model.HistoryEpochs;
 import dev.quorate.model.RecordKeys;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.MountedSecret;
+import dev.quorate.backup.format.MountedSecret;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.SecretMounts;
 import java.io.IOException;

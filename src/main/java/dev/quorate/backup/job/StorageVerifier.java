@@ -1,6 +1,6 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
+import dev.quorate.backup.format.Directories;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DamagedFileException;
 import dev.quorate.backup.storage.StoredBackup;

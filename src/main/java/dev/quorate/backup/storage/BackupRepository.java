@@ -1,7 +1,7 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.backup.BackgroundTask;
-import dev.quorate.backup.BackupFile;
+import dev.quorate.backup.format.BackgroundTask;
+import dev.quorate.backup.format.BackupFile;
 import dev.quorate.backup.storage.BackupListing.ManifestState;
 import java.io.IOException;
 import java.io.OutputStream;

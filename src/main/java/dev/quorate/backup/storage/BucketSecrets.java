@@ -1,6 +1,6 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.backup.MountedSecret;
+import dev.quorate.backup.format.MountedSecret;
 import dev.quorate.model.ResourceKeys;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.model.ProxySecretKey;
+import dev.quorate.model.job.ProxySecretKey;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;

@@ -3,7 +3,7 @@ package dev.quorate.backup.storage;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
-import dev.quorate.backup.Fsync;
+import dev.quorate.backup.format.Fsync;
 import dev.quorate.backup.storage.VolumeError.Operation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

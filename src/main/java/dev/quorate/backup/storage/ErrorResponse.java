@@ -3,7 +3,7 @@ package dev.quorate.backup.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.model.ProxySecretKey;
+import dev.quorate.model.job.ProxySecretKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

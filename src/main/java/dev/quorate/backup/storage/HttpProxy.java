@@ -2,9 +2,9 @@ package dev.quorate.backup.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.backup.MountedSecret;
-import dev.quorate.model.ProxySecretKey;
+import dev.quorate.backup.format.MountedSecret;
 import dev.quorate.model.SecretData;
+import dev.quorate.model.job.ProxySecretKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.model.S3SecretKey;
+import dev.quorate.model.job.S3SecretKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.storage;
 
-import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.format.TxnLogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.model.job.ChangeReport;
+import dev.quorate.backup.task.ChangeReport;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

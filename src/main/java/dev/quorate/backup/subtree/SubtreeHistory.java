@@ -1,8 +1,8 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.model.job.ChangeReport;
-import dev.quorate.model.job.SubtreeTask;
+import dev.quorate.backup.format.OfflineDatabase;
+import dev.quorate.backup.task.ChangeReport;
+import dev.quorate.backup.task.SubtreeTask;
 import dev.quorate.zookeeper.ZnodeState;
 import java.io.IOException;
 import java.nio.ByteBuffer;

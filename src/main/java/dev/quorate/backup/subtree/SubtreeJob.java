@@ -1,6 +1,6 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.job.BackupReader;
 import dev.quorate.backup.job.BackupSelector;
 import dev.quorate.backup.job.BackupStorageFactory;
@@ -11,10 +11,10 @@ import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
+import dev.quorate.backup.task.ChangeReport;
+import dev.quorate.backup.task.SubtreeResult;
+import dev.quorate.backup.task.SubtreeTask;
 import dev.quorate.model.Sleeper;
-import dev.quorate.model.job.ChangeReport;
-import dev.quorate.model.job.SubtreeResult;
-import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.LogUploadRequest;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.model.job.SubtreeTask;
+import dev.quorate.backup.task.SubtreeTask;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.SubtreeSession;
 import dev.quorate.zookeeper.ZnodeState;

@@ -1,8 +1,8 @@
 package dev.quorate.backup.subtree;
 
+import dev.quorate.backup.task.SubtreeResult;
+import dev.quorate.backup.task.SubtreeTask;
 import dev.quorate.model.Sleeper;
-import dev.quorate.model.job.SubtreeResult;
-import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.SubtreeSession;

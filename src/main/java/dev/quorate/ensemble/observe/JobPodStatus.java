@@ -3,7 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.RestoreTrialResult;
+import dev.quorate.model.job.RestoreTrialResult;
 import dev.quorate.model.job.TaskJson;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.quorate.model.BackupStorageType;
-import dev.quorate.model.CloudVendor;
 
 /**
  * The location of the backup storage as seen from inside a backup or restore pod. It is part of the

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.quorate.backup.task.RestoreCheckResult;
+import dev.quorate.backup.task.SubtreeResult;
 
 /**
  * Converts the task of a backup or restore pod to and from JSON, so that it can be passed in an

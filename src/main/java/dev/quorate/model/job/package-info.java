@@ -4,3 +4,5 @@
  * are JSON keys.
  */
 package dev.quorate.model.job;
+
+import dev.quorate.backup.task.BackupTask;

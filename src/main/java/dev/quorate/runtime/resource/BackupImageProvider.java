@@ -1,6 +1,6 @@
 package dev.quorate.runtime.resource;
 
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.JobImage;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.backup.task.BackupStep;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
-import dev.quorate.model.job.BackupStep;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kstatus;

@@ -8,7 +8,7 @@ import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.notify.Notification;

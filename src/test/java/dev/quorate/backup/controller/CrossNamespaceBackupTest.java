@@ -7,7 +7,7 @@ import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.metrics.OperatorMeters;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.backup.task.ArchiveBacklog;
 import dev.quorate.ensemble.desired.job.RestoreTrialPod;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
@@ -11,9 +12,8 @@ import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
-import dev.quorate.model.job.ArchiveBacklog;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;

@@ -3,8 +3,8 @@ package dev.quorate.backup.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.backup.task.ArchiveCoverage;
 import dev.quorate.model.ConditionValue.ConditionStatus;
-import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.testing.Yaml;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperRestoreStatus;
+import dev.quorate.backup.task.RestoreCheckResult;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.Reason;
-import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.StatusConditions;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.backup.task.SubtreeResult;
+import dev.quorate.backup.task.SubtreeTask;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.JobImage;
-import dev.quorate.model.job.SubtreeResult;
-import dev.quorate.model.job.SubtreeTask;
+import dev.quorate.model.job.JobImage;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;

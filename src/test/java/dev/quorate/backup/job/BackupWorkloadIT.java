@@ -2,13 +2,13 @@ package dev.quorate.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.Znodes;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.Znodes;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BareEnsemble;
 import java.io.IOException;

@@ -3,14 +3,14 @@ package dev.quorate.backup.job;
 import static dev.quorate.backup.job.TieredStorage.CLOCK;
 import static dev.quorate.backup.job.TieredStorage.UID;
 import static dev.quorate.backup.job.TieredStorage.hours;
-import static dev.quorate.model.RestoreSource.LATEST;
+import static dev.quorate.model.job.RestoreSource.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.quorate.backup.storage.StoredBackup;
-import dev.quorate.model.job.ArchiveCoverage;
-import dev.quorate.model.job.BackupTask;
-import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.backup.task.ArchiveCoverage;
+import dev.quorate.backup.task.BackupTask;
+import dev.quorate.backup.task.RestoreCheckResult;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;
 import java.nio.file.Path;

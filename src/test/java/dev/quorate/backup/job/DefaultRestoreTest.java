@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
 
-import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.model.RestoreSource;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.model.job.RestoreResult;
+import dev.quorate.model.job.RestoreSource;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;

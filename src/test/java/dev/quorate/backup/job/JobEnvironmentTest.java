@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.quorate.backup.storage.BackupKey;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.model.job.BackupEnvVar;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.quorate.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;

@@ -2,15 +2,15 @@ package dev.quorate.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.TxnLogFiles;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.backup.task.ArchiveBacklog;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.RestoreSource;
-import dev.quorate.model.job.ArchiveBacklog;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreParameters;
+import dev.quorate.model.job.RestoreSource;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;

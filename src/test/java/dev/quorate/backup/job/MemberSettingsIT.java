@@ -5,13 +5,13 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.model.JvmSettings;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.MemberLimits;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;

@@ -2,7 +2,7 @@ package dev.quorate.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.Directories;
+import dev.quorate.backup.format.Directories;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;
 import java.nio.file.Files;

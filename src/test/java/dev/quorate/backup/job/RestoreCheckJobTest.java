@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
-import dev.quorate.model.RestoreSource;
-import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.backup.task.RestoreCheckResult;
 import dev.quorate.model.job.RestoreParameters;
+import dev.quorate.model.job.RestoreSource;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.quorate.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import dev.quorate.backup.Directories;
+import dev.quorate.backup.format.Directories;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreParameters;

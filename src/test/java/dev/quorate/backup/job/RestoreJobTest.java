@@ -3,13 +3,13 @@ package dev.quorate.backup.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.format.OfflineDatabase;
+import dev.quorate.backup.format.TxnLogFiles;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.TransactionLogArchive;
-import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.RestoreParameters;
+import dev.quorate.model.job.RestoreSource;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;

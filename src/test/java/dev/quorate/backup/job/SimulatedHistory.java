@@ -1,14 +1,14 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.model.HistoryEpochs;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
 import java.io.IOException;

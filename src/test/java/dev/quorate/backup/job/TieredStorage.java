@@ -1,6 +1,6 @@
 package dev.quorate.backup.job;
 
-import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.format.TxnLogFiles;
 import dev.quorate.backup.storage.ArchivedFileException;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;

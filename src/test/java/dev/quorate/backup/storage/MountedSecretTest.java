@@ -3,8 +3,8 @@ package dev.quorate.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.model.ProxySecretKey;
-import dev.quorate.model.S3SecretKey;
+import dev.quorate.model.job.ProxySecretKey;
+import dev.quorate.model.job.S3SecretKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;

@@ -3,12 +3,12 @@ package dev.quorate.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.backup.task.BackupTask;
 import dev.quorate.local.process.ProcessWaiter;
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.BackupEnvVar;
-import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreParameters;
+import dev.quorate.model.job.RestoreSource;
 import dev.quorate.model.job.RestoreTask;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BackupProgram;

@@ -1,7 +1,7 @@
 package dev.quorate.backup.storage;
 
 import dev.quorate.local.process.ProcessWaiter;
-import dev.quorate.model.S3SecretKey;
+import dev.quorate.model.job.S3SecretKey;
 import dev.quorate.testing.GoPrograms;
 import dev.quorate.testing.S3TestServer;
 import java.io.IOException;

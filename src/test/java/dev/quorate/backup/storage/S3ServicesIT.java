@@ -3,7 +3,7 @@ package dev.quorate.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.model.S3SecretKey;
+import dev.quorate.model.job.S3SecretKey;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.S3TestServer;

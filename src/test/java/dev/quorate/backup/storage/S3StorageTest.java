@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.quorate.model.S3SecretKey;
+import dev.quorate.model.job.S3SecretKey;
 import dev.quorate.testing.ExternalCa;
 import java.io.BufferedReader;
 import java.io.IOException;

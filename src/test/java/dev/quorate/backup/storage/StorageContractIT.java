@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.backup.storage.cloud.CloudBucket;
 import dev.quorate.backup.storage.cloud.CloudStorage;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import dev.quorate.testing.CloudEmulator;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.S3TestServer;

@@ -3,10 +3,10 @@ package dev.quorate.backup.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.BackgroundTask;
+import dev.quorate.backup.format.BackgroundTask;
+import dev.quorate.backup.task.StorageCheckTask;
 import dev.quorate.local.process.ProcessWaiter;
-import dev.quorate.model.CloudVendor;
-import dev.quorate.model.job.StorageCheckTask;
+import dev.quorate.model.job.CloudVendor;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BackupProgram;
 import dev.quorate.testing.CloudEmulator;

@@ -2,7 +2,7 @@ package dev.quorate.backup.subtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.job.ChangeReport;
+import dev.quorate.backup.task.ChangeReport;
 import java.time.Instant;
 import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.desired;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.ScriptedEnsemble;

@@ -2,6 +2,8 @@ package dev.quorate.model.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.backup.task.RestoreCheckResult;
+import dev.quorate.backup.task.SubtreeResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -12,7 +12,7 @@ import com.azure.identity.WorkloadIdentityCredentialBuilder;
 import com.azure.storage.blob.BlobContainerClientBuilder;
 import com.azure.storage.common.StorageSharedKeyCredential;
 import dev.quorate.backup.storage.BucketSecrets;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;

@@ -4,7 +4,7 @@ import dev.quorate.backup.storage.Bucket;
 import dev.quorate.backup.storage.ErrorResponse;
 import dev.quorate.backup.storage.ErrorResponse.Kind;
 import dev.quorate.backup.storage.HttpProxy;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;

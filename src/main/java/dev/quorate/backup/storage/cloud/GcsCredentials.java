@@ -6,7 +6,7 @@ import com.google.auth.oauth2.GoogleCredentials;
 import com.google.auth.oauth2.ServiceAccountCredentials;
 import dev.quorate.backup.storage.BucketSecrets;
 import dev.quorate.backup.storage.ErrorResponse;
-import dev.quorate.model.CloudVendor;
+import dev.quorate.model.job.CloudVendor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

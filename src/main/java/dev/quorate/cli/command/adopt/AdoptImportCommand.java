@@ -1,7 +1,7 @@
 package dev.quorate.cli.command.adopt;
 
-import dev.quorate.backup.DataImport;
-import dev.quorate.backup.RejectedImportException;
+import dev.quorate.backup.format.DataImport;
+import dev.quorate.backup.format.RejectedImportException;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.DefaultFileName;

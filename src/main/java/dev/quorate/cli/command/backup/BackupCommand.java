@@ -1,6 +1,6 @@
 package dev.quorate.cli.command.backup;
 
-import dev.quorate.backup.BackupFile;
+import dev.quorate.backup.format.BackupFile;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;

@@ -1,6 +1,7 @@
 package dev.quorate.cli.command.backup;
 
 import dev.quorate.api.RestoreMode;
+import dev.quorate.backup.task.ChangeReport;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ClusterCommand;
@@ -12,7 +13,6 @@ import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.TaskJson;
 import java.time.Instant;
 import java.util.ArrayList;

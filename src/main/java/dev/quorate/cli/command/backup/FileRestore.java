@@ -1,8 +1,8 @@
 package dev.quorate.cli.command.backup;
 
-import dev.quorate.backup.DataSummary;
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.DataSummary;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;

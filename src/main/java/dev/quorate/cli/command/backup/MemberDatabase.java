@@ -1,8 +1,8 @@
 package dev.quorate.cli.command.backup;
 
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.MemberFileReceiver;
-import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.format.Directories;
+import dev.quorate.backup.format.MemberFileReceiver;
+import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;

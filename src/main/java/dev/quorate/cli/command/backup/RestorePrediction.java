@@ -5,7 +5,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.StorageSpec;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
-import dev.quorate.backup.HeapEstimate;
+import dev.quorate.backup.format.HeapEstimate;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.ensemble.validation.rule.BackupLocations;
 import dev.quorate.model.Labels;

@@ -1,6 +1,6 @@
 package dev.quorate.cli.command.inspect;
 
-import dev.quorate.backup.OwnerOnlyFiles;
+import dev.quorate.backup.format.OwnerOnlyFiles;
 import dev.quorate.cli.bundle.SupportBundle;
 import dev.quorate.cli.bundle.TarGzWriter;
 import dev.quorate.cli.cluster.ClusterFinder;

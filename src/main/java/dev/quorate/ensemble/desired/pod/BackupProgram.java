@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
-import dev.quorate.model.BackupStorage;
-import dev.quorate.model.JobImage;
+import dev.quorate.model.job.BackupStorage;
+import dev.quorate.model.job.JobImage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

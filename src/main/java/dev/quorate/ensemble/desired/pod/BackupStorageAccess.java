@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.PodParts;
-import dev.quorate.model.BackupStorage;
-import dev.quorate.model.BackupStorageType;
-import dev.quorate.model.ProxySecretKey;
-import dev.quorate.model.S3SecretKey;
 import dev.quorate.model.job.BackupEnvVar;
+import dev.quorate.model.job.BackupStorage;
+import dev.quorate.model.job.BackupStorageType;
+import dev.quorate.model.job.ProxySecretKey;
+import dev.quorate.model.job.S3SecretKey;
 import dev.quorate.model.job.SecretMounts;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.model.job.TaskJson;

@@ -5,8 +5,8 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
-import dev.quorate.model.RestoreSource;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.job.RestoreSource;
 import java.util.List;
 
 /**

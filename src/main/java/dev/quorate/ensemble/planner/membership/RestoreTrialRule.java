@@ -14,7 +14,7 @@ import dev.quorate.ensemble.state.health.AccessRulesCheck;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
-import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.RestoreSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Reason;
-import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.RestoreSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

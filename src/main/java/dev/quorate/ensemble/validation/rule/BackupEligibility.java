@@ -5,8 +5,8 @@ import dev.quorate.api.ZookeeperBackupStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.job.RestoreSource;
 import java.time.Instant;
 import java.util.Optional;
 

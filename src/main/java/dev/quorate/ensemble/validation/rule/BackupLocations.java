@@ -2,7 +2,7 @@ package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
-import dev.quorate.model.BackupStorage;
+import dev.quorate.model.job.BackupStorage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** Compares where backups and schedules store their files, including the default path. */

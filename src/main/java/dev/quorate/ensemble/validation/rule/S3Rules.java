@@ -6,7 +6,7 @@ import static dev.quorate.ensemble.validation.rule.StorageFieldRules.stripped;
 import dev.quorate.api.S3Spec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.BackupStorageType;
+import dev.quorate.model.job.BackupStorageType;
 import java.util.regex.Pattern;
 
 /** Validates the section {@code s3} of a backup storage, and converts it to its model. */

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.validation.rule;
 import dev.quorate.api.ProxySpec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.BackupStorageType;
+import dev.quorate.model.job.BackupStorageType;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

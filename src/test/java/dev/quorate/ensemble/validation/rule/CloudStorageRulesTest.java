@@ -3,10 +3,10 @@ package dev.quorate.ensemble.validation.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.BackupStorageSpec;
+import dev.quorate.backup.task.StorageCheckTask;
 import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.BackupStorage;
-import dev.quorate.model.job.StorageCheckTask;
+import dev.quorate.model.job.BackupStorage;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.Yaml;
 import java.util.List;
