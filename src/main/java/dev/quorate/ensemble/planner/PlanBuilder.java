@@ -12,7 +12,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.auth.AuthRule;
-import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
+import dev.quorate.ensemble.planner.recovery.RestoreTrialRule;
 import dev.quorate.ensemble.planner.repair.DivergenceGate;
 import dev.quorate.ensemble.planner.repair.PodStartRetry;
 import dev.quorate.ensemble.planner.tls.CertificateRule;

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.retention.RetentionStep;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RecordedFacts;
 import dev.quorate.ensemble.status.DiagnosisResult;

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.desired.pod.JoinQueueTemplate;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.recovery.RecoveryRule;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.MemberHealthCheck;

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
+import dev.quorate.ensemble.planner.recovery.NewHistoryProgress;
 import dev.quorate.ensemble.planner.tls.NextClientTls;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
 import dev.quorate.ensemble.state.ObservedMember;

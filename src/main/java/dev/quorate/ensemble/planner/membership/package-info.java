@@ -13,3 +13,7 @@
  * </ul>
  */
 package dev.quorate.ensemble.planner.membership;
+
+import dev.quorate.ensemble.planner.recovery.NewHistoryProgress;
+import dev.quorate.ensemble.planner.recovery.RecoveryRule;
+import dev.quorate.ensemble.planner.recovery.RestoreSpaceCheck;

@@ -11,7 +11,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
-import dev.quorate.ensemble.planner.membership.RecoveryRule;
+import dev.quorate.ensemble.planner.recovery.RecoveryRule;
 import dev.quorate.ensemble.planner.volume.TerminatingPvcs;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.MembershipDiff;

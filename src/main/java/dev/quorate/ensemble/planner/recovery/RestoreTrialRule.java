@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner.membership;
+package dev.quorate.ensemble.planner.recovery;
 
 import dev.quorate.ensemble.desired.job.RestoreTrialPod;
 import dev.quorate.ensemble.plan.Action;

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner.membership;
+package dev.quorate.ensemble.planner.recovery;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RecordedMembership;

@@ -1,9 +1,9 @@
-package dev.quorate.ensemble.reconcile;
+package dev.quorate.ensemble.retention;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.ensemble.reconcile.PvcOwners.Snapshot;
+import dev.quorate.ensemble.retention.PvcOwners.Snapshot;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;

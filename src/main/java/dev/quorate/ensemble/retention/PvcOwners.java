@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.reconcile;
+package dev.quorate.ensemble.retention;
 
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.api.ZookeeperCluster;

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner.membership;
+package dev.quorate.ensemble.planner.recovery;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.LiveObject;

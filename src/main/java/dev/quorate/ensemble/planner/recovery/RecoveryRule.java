@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.planner.membership;
+package dev.quorate.ensemble.planner.recovery;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.membership.StatefulSetScaling;
 import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
