@@ -2,8 +2,8 @@ package dev.quorate.application;
 
 import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.certificate.Pkcs12Stores;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;

@@ -21,7 +21,7 @@ import dev.quorate.runtime.loop.LoopHealth;
 import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.resource.StatusReporter;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.znode.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;

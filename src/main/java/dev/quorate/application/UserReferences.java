@@ -3,7 +3,7 @@ package dev.quorate.application;
 import dev.quorate.api.ZnodeAccessSpec;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.application.tree.UserIdentity;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

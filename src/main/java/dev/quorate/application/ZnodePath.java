@@ -1,8 +1,8 @@
 package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZnodeProtection;
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.model.ConditionValue;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.util.Optional;
 
 /**

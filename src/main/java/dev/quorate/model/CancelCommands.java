@@ -1,5 +1,7 @@
 package dev.quorate.model;
 
+import dev.quorate.model.kubernetes.Labels;
+
 /** Builds the kubectl commands that cancel a request, for the status and for the CLI. */
 public final class CancelCommands {
   private CancelCommands() {}

@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.model.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Map;
 

@@ -2,6 +2,7 @@ package dev.quorate.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.quorate.model.kubernetes.SecretData;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;

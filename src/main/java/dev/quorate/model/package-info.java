@@ -4,3 +4,6 @@
  * acts or waits). No class here performs I/O, reads a clock or logs.
  */
 package dev.quorate.model;
+
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.spec.Ensemble;

@@ -2,10 +2,10 @@ package dev.quorate.operator;
 
 import dev.quorate.ensemble.observe.KubernetesMemberLogs;
 import dev.quorate.ensemble.observe.MemberLogs;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import dev.quorate.operator.config.OperatorConfig;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.Timeouts;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.Timeouts;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;

@@ -8,3 +8,6 @@
  * them. What a response means for the ensemble is decided elsewhere.
  */
 package dev.quorate.zookeeper;
+
+import dev.quorate.zookeeper.fourletter.MemberProbe;
+import dev.quorate.zookeeper.session.AdminSession;

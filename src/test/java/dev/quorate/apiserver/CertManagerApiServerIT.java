@@ -3,9 +3,9 @@ package dev.quorate.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.CertificateHostNames;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ExternalCa;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -13,7 +13,7 @@ import dev.quorate.local.kubelet.LocalOperatorImage;
 import dev.quorate.local.kubelet.ProcessSupervisor;
 import dev.quorate.local.kubelet.ZooKeeperImages;
 import dev.quorate.local.process.SpaceFreePaths;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.OperatorJvm;

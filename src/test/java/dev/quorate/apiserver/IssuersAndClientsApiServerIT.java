@@ -3,8 +3,8 @@ package dev.quorate.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.certificate.CertificateReloadProbe;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.GoPrograms;
 import dev.quorate.testing.Manifests;

@@ -3,7 +3,7 @@ package dev.quorate.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.apiserver.AuditLog.Request;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.quorate.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
 import dev.quorate.model.PravegaOperator;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.PravegaEnsemble;
 import dev.quorate.testing.Eventually;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.quorate.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.BlockedStatus;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.OperatorJvm;
 import io.fabric8.kubernetes.api.model.HasMetadata;

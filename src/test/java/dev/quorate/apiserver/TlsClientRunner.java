@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.ServerLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

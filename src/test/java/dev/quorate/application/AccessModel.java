@@ -2,8 +2,8 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;

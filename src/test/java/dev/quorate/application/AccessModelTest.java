@@ -3,7 +3,7 @@ package dev.quorate.application;
 import static dev.quorate.application.AccessModel.NAMESPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;

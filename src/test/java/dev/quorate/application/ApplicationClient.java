@@ -1,7 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.ensemble.certificate.CertificateReader;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

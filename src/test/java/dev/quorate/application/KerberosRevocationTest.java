@@ -3,10 +3,10 @@ package dev.quorate.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.KerberosNames;
-import dev.quorate.model.AuthToLocalRule;
-import dev.quorate.model.KerberosPrincipal;
-import dev.quorate.model.KerberosSettings;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.AuthToLocalRule;
+import dev.quorate.model.spec.KerberosPrincipal;
+import dev.quorate.model.spec.KerberosSettings;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;

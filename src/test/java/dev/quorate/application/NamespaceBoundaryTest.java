@@ -3,8 +3,8 @@ package dev.quorate.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.ConnectionDetails;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

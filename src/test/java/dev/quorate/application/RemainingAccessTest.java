@@ -2,9 +2,9 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
 import io.fabric8.kubernetes.api.model.Event;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -3,8 +3,8 @@ package dev.quorate.application;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.quorate.ensemble.certificate.EnsembleCas;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -2,10 +2,10 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

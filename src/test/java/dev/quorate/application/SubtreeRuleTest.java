@@ -6,8 +6,8 @@ import static dev.quorate.application.access.SubtreeRule.TOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.lookup.AccessEnforcement;
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.quorate.application.access.AccessRecords;
 import dev.quorate.application.access.SubtreeRule;
 import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.ensemble.lookup.AccessEnforcement;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 

@@ -2,7 +2,7 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.znode.AclEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.ensemble.certificate.CertificateAuthority;
 import dev.quorate.ensemble.certificate.CertificateReader;
-import dev.quorate.model.SecretData;
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import java.time.Duration;
 import java.util.List;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.KerberosNames;
 import dev.quorate.apiserver.ControlPlane;
-import dev.quorate.model.KerberosPrincipal;
-import dev.quorate.model.KerberosSettings;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MergePatch;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MergePatch;
+import dev.quorate.model.spec.KerberosPrincipal;
+import dev.quorate.model.spec.KerberosSettings;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.testing.Eventually;
-import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.znode.AclEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.client.Config;

@@ -3,8 +3,8 @@ package dev.quorate.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.architecture.StoredStateInventory.Kind;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

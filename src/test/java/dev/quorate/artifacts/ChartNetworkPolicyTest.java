@@ -9,7 +9,7 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;

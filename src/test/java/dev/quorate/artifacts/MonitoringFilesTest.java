@@ -6,7 +6,7 @@ import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.local.controllers.LabelMatcher;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.spec.TlsSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.GoldenFile;
 import dev.quorate.testing.Renderings;

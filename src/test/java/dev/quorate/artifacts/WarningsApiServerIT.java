@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.apiserver.ControlPlane;
 import dev.quorate.ensemble.validation.context.ValidationTables;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.Manifests;

@@ -3,7 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.adopt.source.PravegaResource;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.RequiresPosix;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;

@@ -10,7 +10,7 @@ import dev.quorate.cli.command.ExitCode;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.lease.OwnershipStatusWriter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;

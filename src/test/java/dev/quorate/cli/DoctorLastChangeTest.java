@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.PlanScreen;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

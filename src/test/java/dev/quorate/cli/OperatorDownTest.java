@@ -3,7 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.command.ExitCode;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.io.IOException;

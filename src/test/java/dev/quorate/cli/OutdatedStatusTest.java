@@ -6,7 +6,7 @@ import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.OutdatedStatus;
 import dev.quorate.cli.screen.PlanScreen;
 import dev.quorate.cli.text.ColorMode;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,7 +6,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.ensemble.state.health.MemberExitCode;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;

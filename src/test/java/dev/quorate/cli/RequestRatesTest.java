@@ -7,7 +7,7 @@ import dev.quorate.cli.cluster.MemberLoad;
 import dev.quorate.cli.cluster.RequestCount;
 import dev.quorate.cli.screen.RequestRates;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

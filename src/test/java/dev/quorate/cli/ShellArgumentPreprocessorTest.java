@@ -2,7 +2,7 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.zookeeper.ZooKeeperShell;
+import dev.quorate.zookeeper.znode.ZooKeeperShell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.local.api.store.Json;
 import dev.quorate.model.DataSize;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.ObservedStates;
 import java.io.IOException;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.RequiresPosix;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;

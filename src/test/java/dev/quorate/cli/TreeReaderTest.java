@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.tree.Subtree;
 import dev.quorate.cli.tree.TreeReader;
-import dev.quorate.zookeeper.ZnodeLookup;
-import dev.quorate.zookeeper.ZnodeMetadata;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

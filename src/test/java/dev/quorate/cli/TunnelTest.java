@@ -8,7 +8,7 @@ import dev.quorate.cli.cluster.ExecTransport;
 import dev.quorate.cli.cluster.Tunnel;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.testing.RequiresLinux;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import java.io.IOException;

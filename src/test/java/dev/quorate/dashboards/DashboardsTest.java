@@ -8,7 +8,7 @@ import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.testing.GeneratedBlock;
 import dev.quorate.testing.GeneratedMark;
 import dev.quorate.testing.GoldenFile;
-import dev.quorate.zookeeper.MetricNames;
+import dev.quorate.zookeeper.fourletter.MetricNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.quorate.dashboards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.zookeeper.MetricNames;
+import dev.quorate.model.spec.ZooKeeperVersion;
+import dev.quorate.zookeeper.fourletter.MetricNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.scenario.UserShell;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.ExternalCa;

@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.MemberModes;

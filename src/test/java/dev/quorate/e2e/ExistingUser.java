@@ -3,8 +3,8 @@ package dev.quorate.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.SecretData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.certificate.CertificateReader;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.CodeBlock;
 import dev.quorate.testing.MemberModes;
 import dev.quorate.testing.S3TestServer;

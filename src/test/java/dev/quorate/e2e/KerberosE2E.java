@@ -3,9 +3,9 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.SaslStatus;
-import dev.quorate.model.Labels;
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.scenario.login.SaslScenario;
 import dev.quorate.testing.Kdc;

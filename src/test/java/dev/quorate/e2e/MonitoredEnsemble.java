@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.prometheus.AlertVerdict;
 import dev.quorate.prometheus.AlertWatch;
 import dev.quorate.scenario.load.ClientLoad;

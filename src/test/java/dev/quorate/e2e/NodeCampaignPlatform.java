@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.local.controllers.Directories;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.prometheus.AlertWatch;
 import dev.quorate.scenario.CampaignPlatform;
 import dev.quorate.scenario.CampaignStep;

@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.Yaml;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

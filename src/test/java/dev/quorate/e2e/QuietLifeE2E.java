@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.quorate.e2e.NoiseRecorder.Noise;
-import dev.quorate.model.MemberMount;
+import dev.quorate.model.kubernetes.MemberMount;
 import dev.quorate.scenario.load.ClientLoad;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.KubernetesBackupTool;
 import dev.quorate.testing.StatusHistory;

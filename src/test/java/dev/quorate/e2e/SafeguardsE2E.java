@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.ensemble.certificate.CertificateReader;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;

@@ -2,7 +2,7 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.ReportedStatus;
 import dev.quorate.testing.StatusHistory;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.quorate.e2e;
 import static dev.quorate.e2e.MigrationScenarios.TARGET_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.SecuredSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;

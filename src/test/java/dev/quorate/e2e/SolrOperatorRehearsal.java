@@ -2,8 +2,8 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
 import dev.quorate.model.PravegaOperator;
+import dev.quorate.model.kubernetes.Labels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.backup.task.ArchiveCoverage;
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.load.ClientLoad;
 import java.io.IOException;
 import java.nio.file.Files;

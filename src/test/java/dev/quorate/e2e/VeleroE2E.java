@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.CodeBlock;
 import dev.quorate.testing.GoPrograms;
 import dev.quorate.testing.S3TestServer;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.model.Labels;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.SecretData;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;

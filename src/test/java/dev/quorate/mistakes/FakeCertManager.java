@@ -1,6 +1,6 @@
 package dev.quorate.mistakes;
 
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.ExternalCa;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -2,7 +2,7 @@ package dev.quorate.mistakes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.ensemble.observe.ClusterObjectReader;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;

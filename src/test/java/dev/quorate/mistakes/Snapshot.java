@@ -2,7 +2,7 @@ package dev.quorate.mistakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperBackupSchedule;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;

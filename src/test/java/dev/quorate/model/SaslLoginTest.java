@@ -2,6 +2,7 @@ package dev.quorate.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.kubernetes.SecretData;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.quorate.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.observe.SuperuserPasswords;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import dev.quorate.testing.Ensembles;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.MergePatch;
+import dev.quorate.model.kubernetes.MergePatch;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Namespace;

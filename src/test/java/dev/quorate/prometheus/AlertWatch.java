@@ -2,8 +2,8 @@ package dev.quorate.prometheus;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.artifacts.ChartAlertRules;
-import dev.quorate.model.HostName;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.HostName;
 import dev.quorate.scenario.load.WritePause;
 import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,8 +2,8 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

@@ -2,8 +2,8 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.quorum.ServerPort;
 import dev.quorate.testing.Manifests;
 import java.io.IOException;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.PlanStatus;
 import dev.quorate.api.StepStatus;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,13 +3,13 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.CertificateHostNames;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ExternalCa.KeyFormat;
-import dev.quorate.zookeeper.ClientCertificate;
+import dev.quorate.zookeeper.session.ClientCertificate;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Instant;
 import java.util.List;

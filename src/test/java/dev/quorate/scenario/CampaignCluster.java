@@ -4,7 +4,7 @@ import static dev.quorate.scenario.EnsembleTestBase.ZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackup;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Manifests;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import static dev.quorate.scenario.EnsembleTestBase.ZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.prometheus.AlertVerdict;
 import dev.quorate.testing.StatusHistory;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.ReportedStatus;
 import dev.quorate.testing.StatusHistory;
 import java.time.Duration;

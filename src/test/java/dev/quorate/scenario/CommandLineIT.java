@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.cli.UnpackedArchive;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SlowMachineSettings;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.MemberModes;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,6 @@
 package dev.quorate.scenario;
 
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.OperatorJvm;
 import java.io.IOException;
 import java.io.PrintStream;

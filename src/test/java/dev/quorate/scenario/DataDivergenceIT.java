@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ProblemStatus;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.SessionProbe;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.cli.cluster.MemberScript;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.scenario.login.SaslScenario;
 import dev.quorate.testing.SaslClientConfig;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Conditions;
+import dev.quorate.model.kubernetes.Conditions;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.dsl.Resource;

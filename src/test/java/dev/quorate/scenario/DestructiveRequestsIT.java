@@ -8,7 +8,7 @@ import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.KubernetesBackupTool;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.StatusHistory;

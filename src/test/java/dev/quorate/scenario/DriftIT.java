@@ -2,9 +2,9 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Manifests;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.quorate.scenario;
 
 import dev.quorate.ensemble.observe.ClusterObjectReader;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RecordKeys;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;

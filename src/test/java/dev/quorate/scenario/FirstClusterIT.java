@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.quorum.ServerPort;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.EnsembleObjects;
 import dev.quorate.testing.Kubectl;

@@ -3,12 +3,12 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.load.BulkWrites;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.MemberCounters;
 import dev.quorate.testing.MemberModes;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.Kdc;
 import dev.quorate.testing.Manifests;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;

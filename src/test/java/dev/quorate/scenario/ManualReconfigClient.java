@@ -1,11 +1,11 @@
 package dev.quorate.scenario;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;

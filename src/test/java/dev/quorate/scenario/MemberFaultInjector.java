@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.local.controllers.Directories;
 import dev.quorate.local.kubelet.Kubelet;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.ServerJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;

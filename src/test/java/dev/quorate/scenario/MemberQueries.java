@@ -1,10 +1,10 @@
 package dev.quorate.scenario;
 
-import dev.quorate.model.Labels;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

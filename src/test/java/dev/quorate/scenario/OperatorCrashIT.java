@@ -2,8 +2,8 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
 import dev.quorate.scenario.CrashTrigger.AfterWrite;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.TlsSecrets;
-import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.session.Login;
 import java.net.ConnectException;
 import java.net.Socket;
 import org.junit.jupiter.api.BeforeAll;

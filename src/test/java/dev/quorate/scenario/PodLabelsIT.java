@@ -3,8 +3,8 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.BlockedStatus;
-import dev.quorate.model.Labels;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Role;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

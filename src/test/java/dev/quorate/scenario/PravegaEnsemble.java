@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

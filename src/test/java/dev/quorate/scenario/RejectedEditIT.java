@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.certificate.EnsembleCas;
-import dev.quorate.model.Labels;
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.OpenSslClient;

@@ -3,8 +3,8 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.testing.Manifests;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.EnsembleObjects;
 import dev.quorate.testing.Manifests;

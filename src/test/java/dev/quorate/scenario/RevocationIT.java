@@ -7,7 +7,7 @@ import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

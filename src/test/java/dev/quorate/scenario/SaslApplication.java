@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.GoPrograms;
 import dev.quorate.testing.Kdc;

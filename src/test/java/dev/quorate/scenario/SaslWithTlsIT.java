@@ -2,9 +2,9 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.scenario.login.SaslScenario;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.Manifests;

@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.PasswordDigest;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.quorate.model.Labels;
 import dev.quorate.model.SaslLogin;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.scenario.TenantModel.Copy;
 import dev.quorate.scenario.TenantModel.Tree;
 import dev.quorate.scenario.TenantModel.User;
 import dev.quorate.scenario.TenantModel.Validity;
 import dev.quorate.testing.Manifests;
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

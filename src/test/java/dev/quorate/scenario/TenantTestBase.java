@@ -6,7 +6,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.scenario.TenantModel.Tree;
 import dev.quorate.scenario.TenantModel.User;

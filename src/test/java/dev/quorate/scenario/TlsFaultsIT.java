@@ -1,6 +1,6 @@
 package dev.quorate.scenario;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.MemberModes;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

@@ -3,14 +3,14 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.HelmTestScript;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.MemberModes;
-import dev.quorate.zookeeper.FourLetterCommand;
-import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
+import dev.quorate.zookeeper.session.Login;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

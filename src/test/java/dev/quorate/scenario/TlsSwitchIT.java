@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.local.controllers.PodDelays;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.quorate.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
-import dev.quorate.zookeeper.ClientCertificate;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.MeasuringSession;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.zookeeper.session.ClientCertificate;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.MeasuringSession;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

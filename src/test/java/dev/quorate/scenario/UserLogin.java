@@ -2,8 +2,8 @@ package dev.quorate.scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.model.SecretData;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.SaslClientConfig;
 import java.io.IOException;
 import java.nio.file.Files;

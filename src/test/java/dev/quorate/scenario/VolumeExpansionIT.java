@@ -7,7 +7,7 @@ import dev.quorate.local.api.request.ApiRequest;
 import dev.quorate.local.api.rest.FaultInjector;
 import dev.quorate.local.controllers.MergePatcher;
 import dev.quorate.local.controllers.PvcController;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

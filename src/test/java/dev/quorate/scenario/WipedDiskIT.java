@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.MemberStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.MemberModes;

@@ -1,8 +1,8 @@
 package dev.quorate.scenario;
 
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.JoinQueue;
+import dev.quorate.model.quorum.JoinQueue;
 import dev.quorate.simulation.SimState.Option;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.TlsStage;
 import dev.quorate.simulation.Member.Mode;
 import java.util.EnumSet;
 import java.util.List;

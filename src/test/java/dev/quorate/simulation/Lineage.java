@@ -2,7 +2,7 @@ package dev.quorate.simulation;
 
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
-import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.spec.NewHistoryRequest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerIdMapping;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerIdMapping;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;

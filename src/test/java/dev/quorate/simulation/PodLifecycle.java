@@ -2,7 +2,7 @@ package dev.quorate.simulation;
 
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.MemberExitCode;
-import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.spec.NewHistoryRequest;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
 import dev.quorate.simulation.SimState.Option;

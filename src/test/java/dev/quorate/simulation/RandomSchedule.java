@@ -1,6 +1,6 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.AuthStage;
+import dev.quorate.model.quorum.AuthStage;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.ReconcileFault.Kind;
 import dev.quorate.simulation.SimState.MembershipRecord;

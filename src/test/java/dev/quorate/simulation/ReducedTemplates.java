@@ -1,8 +1,8 @@
 package dev.quorate.simulation;
 
 import dev.quorate.ensemble.state.ObservedPodTemplate;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.simulation.SimState.SimStatefulSet;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;

@@ -1,11 +1,11 @@
 package dev.quorate.simulation;
 
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerIdMapping;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerIdMapping;
+import dev.quorate.model.spec.NewHistoryRequest;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.Member.Mark;
 import dev.quorate.simulation.Member.Mode;

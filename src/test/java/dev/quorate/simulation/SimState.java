@@ -1,7 +1,7 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.JoinQueue;
-import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.quorum.JoinQueue;
+import dev.quorate.model.spec.NewHistoryRequest;
 import dev.quorate.simulation.Member.Mode;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.quorum.TlsStage;
 
 /**
  * Encodes a pod template as a small number, from its settings and its stages of TLS and SASL. A

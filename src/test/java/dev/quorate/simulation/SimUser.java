@@ -6,7 +6,7 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedFacts;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.spec.NewHistoryRequest;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.ReconcileFault.Kind;

@@ -1,8 +1,8 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.simulation.SimState.MembershipRecord;
 import java.util.Arrays;
 import java.util.TreeSet;

@@ -2,7 +2,7 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.AccessRulesStage;
+import dev.quorate.model.quorum.AccessRulesStage;
 import java.util.Optional;
 import java.util.stream.IntStream;
 

@@ -2,9 +2,9 @@ package dev.quorate.testing;
 
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.zookeeper.FourLetterClient;
-import dev.quorate.zookeeper.FourLetterCommand;
-import dev.quorate.zookeeper.FourLetterResponse;
+import dev.quorate.zookeeper.fourletter.FourLetterClient;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

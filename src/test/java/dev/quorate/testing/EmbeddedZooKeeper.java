@@ -1,9 +1,9 @@
 package dev.quorate.testing;
 
-import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.Timeouts;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.session.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.Timeouts;
+import dev.quorate.zookeeper.znode.TreeSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.quorate.testing;
 
 import dev.quorate.ensemble.observe.ClusterObjectReader;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;

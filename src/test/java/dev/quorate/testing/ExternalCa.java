@@ -1,6 +1,6 @@
 package dev.quorate.testing;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;

@@ -1,9 +1,9 @@
 package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,9 +2,9 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodReadinessIssue;
-import dev.quorate.model.JoinQueue;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MemberRecords;
+import dev.quorate.model.quorum.JoinQueue;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MemberRecords;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

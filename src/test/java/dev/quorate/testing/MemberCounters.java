@@ -2,9 +2,9 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.ServerReport;
-import dev.quorate.model.ServerLine;
-import dev.quorate.zookeeper.FourLetterClient;
-import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.zookeeper.fourletter.FourLetterClient;
+import dev.quorate.zookeeper.fourletter.MemberProbe;
 import java.time.Duration;
 
 /** Reads the counters of a real server in the same way as the diagnosis does. */

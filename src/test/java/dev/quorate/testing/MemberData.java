@@ -1,7 +1,7 @@
 package dev.quorate.testing;
 
-import dev.quorate.model.HostName;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.HostName;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;

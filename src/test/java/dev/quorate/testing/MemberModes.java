@@ -2,9 +2,9 @@ package dev.quorate.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.zookeeper.FourLetterClient;
-import dev.quorate.zookeeper.FourLetterCommand;
-import dev.quorate.zookeeper.FourLetterResponse;
+import dev.quorate.zookeeper.fourletter.FourLetterClient;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.quorate.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import org.junit.jupiter.api.Test;
 
 /**

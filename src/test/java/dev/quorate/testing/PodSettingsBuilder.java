@@ -2,7 +2,7 @@ package dev.quorate.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.PodSettingsSpec;
-import dev.quorate.model.PodSettings;
+import dev.quorate.model.spec.PodSettings;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;

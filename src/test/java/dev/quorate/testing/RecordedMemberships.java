@@ -1,9 +1,9 @@
 package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.MemberRecords;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.MemberRecords;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.List;
 import java.util.Optional;
 

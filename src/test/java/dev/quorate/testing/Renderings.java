@@ -2,8 +2,8 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Topology;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
 
 /** Renders an ensemble's objects with the same topology for the pods as for everything else. */
 public final class Renderings {

@@ -1,8 +1,8 @@
 package dev.quorate.testing;
 
 import dev.quorate.local.process.ProcessWaiter;
-import dev.quorate.model.HostName;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.HostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;

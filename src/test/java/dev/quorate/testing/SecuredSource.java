@@ -2,7 +2,7 @@ package dev.quorate.testing;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.security.KeyFactory;

@@ -1,6 +1,6 @@
 package dev.quorate.testing;
 
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

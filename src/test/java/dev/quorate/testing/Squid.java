@@ -1,7 +1,7 @@
 package dev.quorate.testing;
 
 import dev.quorate.local.process.ProcessWaiter;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

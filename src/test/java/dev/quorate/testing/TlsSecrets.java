@@ -1,7 +1,7 @@
 package dev.quorate.testing;
 
 import dev.quorate.ensemble.state.LiveObject;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

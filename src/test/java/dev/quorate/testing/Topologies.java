@@ -1,15 +1,15 @@
 package dev.quorate.testing;
 
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.TlsSettings;
-import dev.quorate.model.TlsStage;
-import dev.quorate.model.Topology;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.TlsSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.SuperuserAccess;
 import dev.quorate.testing.SyncGuard;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.util.List;

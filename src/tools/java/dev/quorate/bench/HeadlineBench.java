@@ -3,7 +3,7 @@ package dev.quorate.bench;
 import com.sun.management.OperatingSystemMXBean;
 import dev.quorate.bench.PageRows.Figure;
 import dev.quorate.local.controllers.Directories;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 import dev.quorate.testing.S3TestServer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -2,9 +2,9 @@ package dev.quorate.bench;
 
 import dev.quorate.api.MemberStatus;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.ReportedStatus;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,6 +1,6 @@
 package dev.quorate.bench;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.S3TestServer;
 import java.util.Collections;
 import java.util.List;

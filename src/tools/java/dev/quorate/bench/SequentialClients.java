@@ -1,9 +1,9 @@
 package dev.quorate.bench;
 
-import dev.quorate.model.ServerLine;
-import dev.quorate.zookeeper.ClientCertificate;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.MeasuringSession;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.zookeeper.session.ClientCertificate;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.MeasuringSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package dev.quorate.bench;
 
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.model.ServerMode;
-import dev.quorate.zookeeper.FourLetterClient;
-import dev.quorate.zookeeper.MemberProbe;
-import dev.quorate.zookeeper.ParsedResponse;
-import dev.quorate.zookeeper.SrvrReport;
+import dev.quorate.model.quorum.ServerMode;
+import dev.quorate.zookeeper.fourletter.FourLetterClient;
+import dev.quorate.zookeeper.fourletter.MemberProbe;
+import dev.quorate.zookeeper.fourletter.ParsedResponse;
+import dev.quorate.zookeeper.fourletter.SrvrReport;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.quorate.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.cli.Main;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Manifests;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.MeasuringSession;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.MeasuringSession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.quorate.dashboards;
 
-import dev.quorate.zookeeper.MetricNames;
+import dev.quorate.zookeeper.fourletter.MetricNames;
 import java.util.List;
 import java.util.stream.Collectors;
 

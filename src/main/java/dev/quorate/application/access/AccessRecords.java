@@ -1,9 +1,9 @@
 package dev.quorate.application.access;
 
 import dev.quorate.application.tree.OperatorZnodes;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

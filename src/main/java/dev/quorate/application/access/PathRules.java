@@ -1,6 +1,6 @@
 package dev.quorate.application.access;
 
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

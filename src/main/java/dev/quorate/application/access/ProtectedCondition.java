@@ -4,10 +4,10 @@ import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.SubtreeProvisioner;
 import dev.quorate.application.tree.TreeWalkResult;
 import dev.quorate.application.tree.TreeWalkScheduler.WalkStatus;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import java.util.Optional;
 
 /** Computes the condition Protected of a ZookeeperZnode whose spec is valid. */

@@ -5,7 +5,7 @@ import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.TreeWalkResult;
 import dev.quorate.application.tree.TreeWalkScheduler.WalkStatus;
 import dev.quorate.ensemble.lookup.AccessEnforcement;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dev.quorate.application.connection;
 
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.TreeSession;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -3,11 +3,11 @@ package dev.quorate.application.connection;
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.model.AuthSettings;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.model.TlsSettings;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.AuthSettings;
+import dev.quorate.model.spec.TlsSettings;
 import java.util.Optional;
 
 /** Checks that the spec of an ensemble allows a type of user, and that its members accept it. */

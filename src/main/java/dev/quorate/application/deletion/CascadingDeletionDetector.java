@@ -3,7 +3,7 @@ package dev.quorate.application.deletion;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;

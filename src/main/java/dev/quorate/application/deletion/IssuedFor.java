@@ -1,9 +1,9 @@
 package dev.quorate.application.deletion;
 
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.quorate.application.revocation;
 
 import dev.quorate.application.tree.TreeWalk;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.quorate.application.revocation;
 
 import dev.quorate.application.access.AccessRecords;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;

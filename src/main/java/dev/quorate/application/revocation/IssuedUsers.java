@@ -3,7 +3,7 @@ package dev.quorate.application.revocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.application.revocation.secrets.RecordSecrets;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;

@@ -7,7 +7,7 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.PendingRevocation;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
-import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.session.RequestFailedException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

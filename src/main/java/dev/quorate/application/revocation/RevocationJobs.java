@@ -3,7 +3,7 @@ package dev.quorate.application.revocation;
 import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.znode.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.quorate.application.sasl;
 
 import dev.quorate.application.tree.UserIdentity;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Jaas;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

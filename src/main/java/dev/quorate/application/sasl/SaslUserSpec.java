@@ -3,12 +3,12 @@ package dev.quorate.application.sasl;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.validation.context.MessageValues;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Jaas;
-import dev.quorate.model.KerberosPrincipal;
-import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.KerberosPrincipal;
+import dev.quorate.model.spec.KerberosSettings;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 

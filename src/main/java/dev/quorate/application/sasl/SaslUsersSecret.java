@@ -2,12 +2,12 @@ package dev.quorate.application.sasl;
 
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.model.SaslLogin;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MergePatch;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

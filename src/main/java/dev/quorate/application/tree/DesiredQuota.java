@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.model.ConditionValue;
-import dev.quorate.zookeeper.TreeQuota;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.zookeeper.znode.TreeQuota;
 
 /**
  * The desired quota of a managed subtree. Quota errors are variants of this type, so that they do

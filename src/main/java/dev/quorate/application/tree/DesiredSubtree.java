@@ -1,8 +1,8 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.TreeSession;
 import java.util.ArrayList;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;

@@ -1,10 +1,10 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.TreeSession;
-import dev.quorate.zookeeper.ZnodeWithAcl;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
+import dev.quorate.zookeeper.znode.TreeSession;
+import dev.quorate.zookeeper.znode.ZnodeWithAcl;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
-import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.zookeeper.znode.AclEntry;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.ArrayList;

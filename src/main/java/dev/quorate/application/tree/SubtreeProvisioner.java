@@ -1,16 +1,16 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ShellLine;
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.TreeQuota;
-import dev.quorate.zookeeper.TreeSession;
-import dev.quorate.zookeeper.ZnodeBrowser;
-import dev.quorate.zookeeper.ZnodeWithAcl;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
+import dev.quorate.zookeeper.znode.TreeQuota;
+import dev.quorate.zookeeper.znode.TreeSession;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.ZnodeWithAcl;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

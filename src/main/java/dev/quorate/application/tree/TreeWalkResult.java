@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

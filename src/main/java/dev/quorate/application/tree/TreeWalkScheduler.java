@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;

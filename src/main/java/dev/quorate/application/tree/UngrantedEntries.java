@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.znode.AclEntry;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.znode.AclEntry;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.quorate.application.tree;
 
 import dev.quorate.api.UserType;
 import dev.quorate.model.PasswordDigest;
-import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.znode.AclEntry;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.Base64;

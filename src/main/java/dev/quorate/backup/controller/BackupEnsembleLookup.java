@@ -8,10 +8,10 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
-import dev.quorate.model.CommonMetadata;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.NewHistoryRequest;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.spec.CommonMetadata;
+import dev.quorate.model.spec.NewHistoryRequest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 

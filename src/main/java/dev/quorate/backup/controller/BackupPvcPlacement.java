@@ -1,7 +1,7 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.ensemble.desired.pod.BackupPvcAffinity;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;

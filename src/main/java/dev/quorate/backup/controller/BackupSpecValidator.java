@@ -3,7 +3,7 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.BackupStorageSpec;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
-import dev.quorate.model.ConditionValue;
+import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.runtime.resource.SpecTypeErrors;
 import java.util.List;
 import java.util.Optional;

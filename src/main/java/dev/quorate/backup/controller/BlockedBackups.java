@@ -2,9 +2,9 @@ package dev.quorate.backup.controller;
 
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.ensemble.observe.JobPodStatus;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;

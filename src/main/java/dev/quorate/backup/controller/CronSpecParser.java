@@ -1,8 +1,8 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.api.ZookeeperBackupScheduleSpec;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.CronSchedule;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.spec.CronSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

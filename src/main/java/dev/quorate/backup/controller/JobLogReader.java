@@ -1,7 +1,7 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.backup.task.ArchiveCoverage;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,8 +1,8 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.ensemble.observe.JobPodStatus;
-import dev.quorate.model.Labels;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,8 +2,8 @@ package dev.quorate.backup.format;
 
 import static dev.quorate.model.ByteSize.MEBIBYTE;
 
-import dev.quorate.model.RecordLimit;
 import dev.quorate.model.job.MemberLimits;
+import dev.quorate.model.spec.RecordLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.quorate.backup.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.ProxySecretKey;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -2,8 +2,8 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.format.EpochChangeCheck;
 import dev.quorate.backup.format.ObservedDatabase;
-import dev.quorate.model.HistoryEpochs;
-import dev.quorate.zookeeper.LogUploadRequest;
+import dev.quorate.model.quorum.HistoryEpochs;
+import dev.quorate.zookeeper.znode.LogUploadRequest;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.quorate.backup.storage;
 
 import dev.quorate.backup.format.MountedSecret;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.quorate.backup.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.backup.format.MountedSecret;
-import dev.quorate.model.SecretData;
 import dev.quorate.model.job.ProxySecretKey;
+import dev.quorate.model.kubernetes.SecretData;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

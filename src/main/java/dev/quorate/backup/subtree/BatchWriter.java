@@ -1,7 +1,7 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.SubtreeSession;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.SubtreeSession;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.ZnodeState;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.ZnodeState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.zookeeper.ZnodeState;
+import dev.quorate.zookeeper.znode.ZnodeState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package dev.quorate.backup.subtree;
 import dev.quorate.backup.format.OfflineDatabase;
 import dev.quorate.backup.task.ChangeReport;
 import dev.quorate.backup.task.SubtreeTask;
-import dev.quorate.zookeeper.ZnodeState;
+import dev.quorate.zookeeper.znode.ZnodeState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;

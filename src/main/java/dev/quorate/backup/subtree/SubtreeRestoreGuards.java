@@ -1,9 +1,9 @@
 package dev.quorate.backup.subtree;
 
 import dev.quorate.backup.task.SubtreeTask;
-import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.SubtreeSession;
-import dev.quorate.zookeeper.ZnodeState;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.SubtreeSession;
+import dev.quorate.zookeeper.znode.ZnodeState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

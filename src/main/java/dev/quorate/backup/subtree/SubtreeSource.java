@@ -1,6 +1,6 @@
 package dev.quorate.backup.subtree;
 
-import dev.quorate.zookeeper.ZnodeState;
+import dev.quorate.zookeeper.znode.ZnodeState;
 import java.time.Instant;
 import java.util.NavigableMap;
 

@@ -11,7 +11,7 @@ import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.rule.OriginRules;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.ArrayList;

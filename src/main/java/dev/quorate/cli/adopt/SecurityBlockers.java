@@ -9,7 +9,7 @@ import dev.quorate.ensemble.certificate.ExternalServerCertificate;
 import dev.quorate.ensemble.certificate.MemberCredentials;
 import dev.quorate.ensemble.validation.AuthMapper;
 import dev.quorate.migration.carryover.TakeoverBlockers;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;

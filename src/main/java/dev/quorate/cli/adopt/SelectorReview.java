@@ -6,7 +6,7 @@ import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.quorum.ServerPort;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.LabelSelector;

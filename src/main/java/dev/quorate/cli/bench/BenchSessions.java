@@ -2,7 +2,7 @@ package dev.quorate.cli.bench;
 
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
-import dev.quorate.zookeeper.MeasuringSession;
+import dev.quorate.zookeeper.session.MeasuringSession;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

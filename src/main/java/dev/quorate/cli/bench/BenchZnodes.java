@@ -1,7 +1,7 @@
 package dev.quorate.cli.bench;
 
 import dev.quorate.cli.cluster.StopSignal;
-import dev.quorate.zookeeper.MeasuringSession;
+import dev.quorate.zookeeper.session.MeasuringSession;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

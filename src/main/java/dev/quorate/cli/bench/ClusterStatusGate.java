@@ -13,7 +13,7 @@ import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ConditionType;
+import dev.quorate.model.kubernetes.ConditionType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.quorate.cli.bench;
 
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.ensemble.diagnosis.sample.CommitLog;
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.RecordLimit;
 import java.util.Map;
 import java.util.Optional;
 

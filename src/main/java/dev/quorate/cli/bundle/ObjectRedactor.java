@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.cli.text.OutputFormat;
-import dev.quorate.model.RecordKeys;
 import dev.quorate.model.SecretRedactor;
+import dev.quorate.model.kubernetes.RecordKeys;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.quorate.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.MergePatch;
+import dev.quorate.model.kubernetes.MergePatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;

@@ -6,7 +6,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.kubeconfig.ApiAccess;
 import dev.quorate.kubeconfig.ApiAccessException;
 import dev.quorate.model.Sleeper;
-import dev.quorate.zookeeper.Timeouts;
+import dev.quorate.zookeeper.session.Timeouts;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,10 +2,10 @@ package dev.quorate.cli.cluster;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.Conditions;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.Conditions;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -2,7 +2,7 @@ package dev.quorate.cli.cluster;
 
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

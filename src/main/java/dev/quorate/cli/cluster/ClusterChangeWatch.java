@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watch;

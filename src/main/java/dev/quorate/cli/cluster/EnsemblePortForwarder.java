@@ -1,6 +1,6 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.model.HostName;
+import dev.quorate.model.quorum.HostName;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

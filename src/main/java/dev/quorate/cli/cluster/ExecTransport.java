@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.zookeeper.AdminServerClient;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.zookeeper.fourletter.AdminServerClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.model.ServerMode;
-import dev.quorate.zookeeper.SrvrReport.Latency;
+import dev.quorate.model.quorum.ServerMode;
+import dev.quorate.zookeeper.fourletter.SrvrReport.Latency;
 import java.util.OptionalDouble;
 
 /**

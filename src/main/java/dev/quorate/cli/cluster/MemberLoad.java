@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.util.List;
 import java.util.OptionalLong;
 

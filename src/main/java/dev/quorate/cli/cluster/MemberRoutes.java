@@ -1,6 +1,6 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;

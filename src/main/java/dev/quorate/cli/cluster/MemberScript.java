@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.model.JarResources;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;

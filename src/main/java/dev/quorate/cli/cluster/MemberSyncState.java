@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.zookeeper.MntrGauge;
-import dev.quorate.zookeeper.MntrReport;
+import dev.quorate.zookeeper.fourletter.MntrGauge;
+import dev.quorate.zookeeper.fourletter.MntrReport;
 import java.util.OptionalLong;
 
 /**

@@ -1,9 +1,9 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.AuthStage;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;

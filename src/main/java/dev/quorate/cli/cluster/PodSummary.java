@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.zookeeper.MntrReport;
+import dev.quorate.zookeeper.fourletter.MntrReport;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package dev.quorate.cli.cluster;
 
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.TaskJson;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.kubernetes.ResourceNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.internal.ExecWebSocketListener;

@@ -31,7 +31,7 @@ import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Table;
 import dev.quorate.cli.text.Tone;
-import dev.quorate.model.ConditionType;
+import dev.quorate.model.kubernetes.ConditionType;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -23,7 +23,7 @@ import dev.quorate.cli.screen.ClusterList;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Tone;
 import dev.quorate.cli.tree.MemberTreeReader;
-import dev.quorate.zookeeper.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

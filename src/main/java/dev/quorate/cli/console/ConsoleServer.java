@@ -2,8 +2,8 @@ package dev.quorate.cli.console;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.model.HostName;
 import dev.quorate.model.JarResources;
+import dev.quorate.model.quorum.HostName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -21,7 +21,7 @@ import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.cli.text.Table;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
-import dev.quorate.model.ConditionType;
+import dev.quorate.model.kubernetes.ConditionType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

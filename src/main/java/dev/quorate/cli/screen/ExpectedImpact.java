@@ -11,7 +11,7 @@ import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Timestamps;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

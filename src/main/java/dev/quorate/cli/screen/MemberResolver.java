@@ -6,8 +6,8 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import java.util.Map;
 
 /**

@@ -4,8 +4,8 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LastChange;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.Conditions;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.Conditions;
 import java.util.Optional;
 
 /**

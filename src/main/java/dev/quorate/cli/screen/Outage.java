@@ -2,9 +2,9 @@ package dev.quorate.cli.screen;
 
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.text.HumanFormat;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.Conditions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -8,8 +8,8 @@ import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.Conditions;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.Conditions;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -12,10 +12,10 @@ import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.Conditions;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.Conditions;
+import dev.quorate.model.kubernetes.Labels;
 import java.util.List;
 import java.util.Optional;
 

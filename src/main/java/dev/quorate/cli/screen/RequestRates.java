@@ -2,7 +2,7 @@ package dev.quorate.cli.screen;
 
 import dev.quorate.cli.cluster.MemberLoad;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

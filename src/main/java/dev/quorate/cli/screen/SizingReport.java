@@ -15,7 +15,7 @@ import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.state.DataTimes;
 import dev.quorate.ensemble.validation.context.QuantityParser;
 import dev.quorate.model.DataSize;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

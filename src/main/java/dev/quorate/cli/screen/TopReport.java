@@ -5,7 +5,7 @@ import dev.quorate.cli.cluster.ClientSurvey;
 import dev.quorate.cli.cluster.MemberLoad;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package dev.quorate.cli.screen;
 import dev.quorate.cli.tree.ScannedZnode;
 import dev.quorate.cli.tree.SessionOwner;
 import dev.quorate.cli.tree.Subtree;
-import dev.quorate.zookeeper.ZnodeLookup;
-import dev.quorate.zookeeper.ZnodeMetadata;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeMetadata;
 import java.util.ArrayList;
 import java.util.List;
 

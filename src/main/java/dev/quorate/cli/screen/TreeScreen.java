@@ -5,8 +5,8 @@ import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Tone;
 import dev.quorate.cli.tree.Subtree;
-import dev.quorate.zookeeper.ZnodeLookup;
-import dev.quorate.zookeeper.ZnodeMetadata;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeMetadata;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LiveMember;
 import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 
 /** What the CLI itself sees of a voter, from its answer and its pod. */
 enum VoterState {

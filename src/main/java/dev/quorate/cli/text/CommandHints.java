@@ -1,7 +1,7 @@
 package dev.quorate.cli.text;
 
-import dev.quorate.model.Labels;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.kubernetes.Labels;
 import java.util.List;
 
 /**

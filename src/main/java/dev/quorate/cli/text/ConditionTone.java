@@ -1,8 +1,8 @@
 package dev.quorate.cli.text;
 
 import dev.quorate.api.Condition;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.Conditions;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.Conditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -5,9 +5,9 @@ import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.SessionAccess;
-import dev.quorate.zookeeper.ZnodeBrowser;
-import dev.quorate.zookeeper.ZnodeLookup;
-import dev.quorate.zookeeper.ZnodeMetadata;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeMetadata;
 import java.util.Collection;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.quorate.cli.tree;
 
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PacingClock;
-import dev.quorate.zookeeper.ZnodeBrowser.Query;
-import dev.quorate.zookeeper.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeBrowser.Query;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;

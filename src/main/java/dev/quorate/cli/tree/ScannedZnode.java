@@ -1,6 +1,6 @@
 package dev.quorate.cli.tree;
 
-import dev.quorate.zookeeper.ZnodeMetadata;
+import dev.quorate.zookeeper.znode.ZnodeMetadata;
 
 /**
  * A znode whose subtree a {@link TreeScan} has finished.

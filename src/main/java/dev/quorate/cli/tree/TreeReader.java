@@ -1,6 +1,6 @@
 package dev.quorate.cli.tree;
 
-import dev.quorate.zookeeper.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package dev.quorate.cli.tree;
 
 import dev.quorate.cli.tree.ScannedZnode.Size;
-import dev.quorate.zookeeper.ZnodeBrowser.Query;
-import dev.quorate.zookeeper.ZnodeLookup;
-import dev.quorate.zookeeper.ZnodeMetadata;
+import dev.quorate.zookeeper.znode.ZnodeBrowser.Query;
+import dev.quorate.zookeeper.znode.ZnodeLookup;
+import dev.quorate.zookeeper.znode.ZnodeMetadata;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.certificate;
 
-import dev.quorate.model.HostName;
+import dev.quorate.model.quorum.HostName;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CertificateFacts;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.certificate;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.ServerLine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

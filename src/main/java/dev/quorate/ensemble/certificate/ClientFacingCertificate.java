@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CertificateSwitchSchedule;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.spec.Ensemble;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Collections;

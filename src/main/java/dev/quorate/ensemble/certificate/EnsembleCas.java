@@ -2,9 +2,9 @@ package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;

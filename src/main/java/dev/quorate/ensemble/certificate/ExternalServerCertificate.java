@@ -2,7 +2,7 @@ package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ExternalCertificate.ClientTrust;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;

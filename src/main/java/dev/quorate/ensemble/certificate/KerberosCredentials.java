@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.certificate;
 
-import dev.quorate.model.KerberosPrincipal;
-import dev.quorate.model.KerberosSettings;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SaslLogin;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.spec.KerberosPrincipal;
+import dev.quorate.model.spec.KerberosSettings;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.certificate;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.certificate;
 
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.desired;
 
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.pod.AuthTemplate;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.StorageSettings;
-import dev.quorate.model.Topology;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.StorageSettings;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.CertificateSource;
-import dev.quorate.model.CertificateSource.Issuer;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.HostName;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.HostName;
+import dev.quorate.model.spec.CertificateSource;
+import dev.quorate.model.spec.CertificateSource.Issuer;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.desired;
 
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.spec.Ensemble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.desired;
 
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;

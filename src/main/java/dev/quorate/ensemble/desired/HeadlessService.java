@@ -1,14 +1,14 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.Topology;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;

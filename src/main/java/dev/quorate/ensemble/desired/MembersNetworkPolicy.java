@@ -1,14 +1,14 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.NetworkAccess;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.Topology;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.NetworkAccess;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;

@@ -1,15 +1,15 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.PodSecurityDefaults;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.Topology;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.kubernetes.PodSecurityDefaults;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.Fingerprint;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.job.BackupStorageType;
 import dev.quorate.model.job.RestoreSource;
+import dev.quorate.model.spec.Ensemble;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

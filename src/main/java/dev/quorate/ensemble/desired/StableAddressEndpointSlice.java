@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.Topology;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired;
 
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.PasswordDigest;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired;
 
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.Topology;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
 import java.util.HashSet;
 
 /**

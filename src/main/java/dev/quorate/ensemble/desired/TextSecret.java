@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Map;

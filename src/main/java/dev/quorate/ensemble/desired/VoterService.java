@@ -1,12 +1,12 @@
 package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.Topology;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.List;

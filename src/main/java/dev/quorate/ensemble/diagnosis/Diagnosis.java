@@ -13,7 +13,7 @@ import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.diagnosis.sample.RejectedRequest;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,8 +5,8 @@ import dev.quorate.ensemble.diagnosis.rule.Evaluation.Match;
 import dev.quorate.ensemble.diagnosis.rule.LoginFailureAdvice;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.diagnosis.sample.LogEvidence;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
 import java.time.Instant;
 import java.util.Optional;
 

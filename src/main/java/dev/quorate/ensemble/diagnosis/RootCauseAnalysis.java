@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.diagnosis;
 
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.execute;
 
 import dev.quorate.ensemble.execute.voters.RemainingVotersCheck;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
-import dev.quorate.zookeeper.WriteCheck;
-import dev.quorate.zookeeper.ZooKeeperAdmin;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.zookeeper.session.WriteCheck;
+import dev.quorate.zookeeper.session.ZooKeeperAdmin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.SSABasedGenericKubernetesResourceMatcher;

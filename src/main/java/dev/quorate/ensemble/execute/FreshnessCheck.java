@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.execute;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

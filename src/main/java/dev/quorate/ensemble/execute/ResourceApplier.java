@@ -5,7 +5,7 @@ import dev.quorate.ensemble.execute.apply.FieldOwnershipTakeover;
 import dev.quorate.ensemble.execute.apply.ListAndSelectorReplacer;
 import dev.quorate.ensemble.plan.AdmissionRemedies;
 import dev.quorate.ensemble.plan.WriteResult;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.write.ApiRejection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.execute;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.plan.WriteResult;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

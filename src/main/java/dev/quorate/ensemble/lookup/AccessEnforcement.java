@@ -5,8 +5,8 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.AccessRulesCheck;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable.Advisory;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.lookup;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerConfig;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Set;
 import java.util.stream.Collectors;
 

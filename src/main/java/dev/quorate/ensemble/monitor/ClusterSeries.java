@@ -9,7 +9,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.health.PodReadiness;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import dev.quorate.runtime.metrics.Metric;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.diagnosis.comparison.DataComparison;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
-import dev.quorate.model.MemberId;
-import dev.quorate.zookeeper.HashReport;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.zookeeper.fourletter.HashReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

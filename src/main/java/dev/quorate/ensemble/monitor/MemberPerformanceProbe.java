@@ -2,8 +2,8 @@ package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.diagnosis.sample.PerformanceProbeSummary;
 import dev.quorate.model.PerformanceProbeResult;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.PerformanceProbeSession;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.PerformanceProbeSession;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.StatusMetrics;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Optional;
 import java.util.Set;
 

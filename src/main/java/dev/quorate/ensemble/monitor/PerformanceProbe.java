@@ -2,9 +2,9 @@ package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.diagnosis.sample.PerformanceProbeSummary;
 import dev.quorate.ensemble.status.ReconcileSummary;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.zookeeper.Login;
-import dev.quorate.zookeeper.PerformanceProbeSession;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.zookeeper.session.Login;
+import dev.quorate.zookeeper.session.PerformanceProbeSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -18,7 +18,7 @@ import dev.quorate.ensemble.status.RevocationNotice;
 import dev.quorate.model.Durations;
 import dev.quorate.model.PendingRevocation;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.InstantSource;

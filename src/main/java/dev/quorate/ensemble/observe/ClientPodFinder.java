@@ -3,7 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

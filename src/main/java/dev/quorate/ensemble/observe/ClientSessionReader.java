@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.zookeeper.AdminServerClient;
-import dev.quorate.zookeeper.ClientConnection;
-import dev.quorate.zookeeper.ParsedResponse;
+import dev.quorate.zookeeper.fourletter.AdminServerClient;
+import dev.quorate.zookeeper.fourletter.ClientConnection;
+import dev.quorate.zookeeper.fourletter.ParsedResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

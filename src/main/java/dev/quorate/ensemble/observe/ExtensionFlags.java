@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.EnumSet;
 import java.util.Set;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.state.ExternalCertificate;
-import dev.quorate.model.CertificateSource;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.spec.CertificateSource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;

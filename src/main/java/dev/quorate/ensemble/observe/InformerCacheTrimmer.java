@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.FieldSets;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.RestartMarkers;
+import dev.quorate.model.kubernetes.FieldSets;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.RestartMarkers;
+import dev.quorate.model.spec.AdminServerAddress;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.FieldsV1;

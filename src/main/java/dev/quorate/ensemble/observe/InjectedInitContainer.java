@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.model.JoinQueue;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.Revision;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.JoinQueue;
+import dev.quorate.model.quorum.Revision;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.RestoreTrialFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.RestoreTrialResult;
 import dev.quorate.model.job.TaskJson;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.zookeeper.MemberReports;
+import dev.quorate.zookeeper.fourletter.MemberReports;
 import java.util.Optional;
 
 /**

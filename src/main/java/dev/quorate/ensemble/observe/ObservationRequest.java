@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.model.AuthSettings;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.spec.AuthSettings;
+import dev.quorate.model.spec.TlsSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodReadinessIssue;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.RestoreResult;
 import dev.quorate.model.job.TaskJson;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -7,17 +7,17 @@ import dev.quorate.ensemble.state.ServerFacts.LogDirectory;
 import dev.quorate.ensemble.state.ServerFacts.Sync;
 import dev.quorate.ensemble.state.ServerFacts.Timings;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerMode;
-import dev.quorate.zookeeper.ConfReport;
-import dev.quorate.zookeeper.FourLetterResponse.Cause;
-import dev.quorate.zookeeper.MemberReports;
-import dev.quorate.zookeeper.MntrGauge;
-import dev.quorate.zookeeper.MntrReport;
-import dev.quorate.zookeeper.ParsedResponse;
-import dev.quorate.zookeeper.SrvrReport;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerMode;
+import dev.quorate.zookeeper.fourletter.ConfReport;
+import dev.quorate.zookeeper.fourletter.FourLetterResponse.Cause;
+import dev.quorate.zookeeper.fourletter.MemberReports;
+import dev.quorate.zookeeper.fourletter.MntrGauge;
+import dev.quorate.zookeeper.fourletter.MntrReport;
+import dev.quorate.zookeeper.fourletter.ParsedResponse;
+import dev.quorate.zookeeper.fourletter.SrvrReport;
 import java.util.function.Supplier;
 
 /**

@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.SourceDirectories;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.VolumePath;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.VolumePath;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.StableAddressFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;

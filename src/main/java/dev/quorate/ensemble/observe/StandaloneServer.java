@@ -3,11 +3,11 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RestartMarkers;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RestartMarkers;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

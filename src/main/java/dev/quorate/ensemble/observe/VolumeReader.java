@@ -2,9 +2,9 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.PvcOrigin;
-import dev.quorate.model.PvcSettings;
+import dev.quorate.model.kubernetes.PvcOrigin;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.PvcSettings;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimCondition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;

@@ -2,12 +2,12 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MembershipChange;
-import dev.quorate.model.PvcSettings;
-import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MembershipChange;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.spec.PvcSettings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

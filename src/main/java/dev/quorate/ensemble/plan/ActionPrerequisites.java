@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.plan;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.plan;
 
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

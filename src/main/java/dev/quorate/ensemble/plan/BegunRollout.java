@@ -3,7 +3,7 @@ package dev.quorate.ensemble.plan;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 import java.util.stream.Stream;
 

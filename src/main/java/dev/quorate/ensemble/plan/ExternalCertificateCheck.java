@@ -3,7 +3,7 @@ package dev.quorate.ensemble.plan;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ExternalCertificate;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.health.MemberHealth;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Revisions;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Revisions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

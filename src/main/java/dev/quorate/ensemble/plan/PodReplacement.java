@@ -2,9 +2,9 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.health.QuorumSummary;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.DataComparisonResult;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

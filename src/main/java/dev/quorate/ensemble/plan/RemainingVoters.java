@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.QuorumView;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;

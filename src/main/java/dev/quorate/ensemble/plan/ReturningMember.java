@@ -4,7 +4,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodReadinessIssue;
-import dev.quorate.model.JoinQueue;
+import dev.quorate.model.quorum.JoinQueue;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -6,7 +6,7 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

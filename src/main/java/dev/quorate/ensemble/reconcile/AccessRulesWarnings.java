@@ -3,9 +3,9 @@ package dev.quorate.ensemble.reconcile;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.AccessRulesCheck;
 import dev.quorate.ensemble.validation.context.SpecWarning;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.spec.Ensemble;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.reconcile;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.PodSecurityDefaults;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.PodSecurityDefaults;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.observe.InformerCacheTrimmer;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.loop.ControlLoop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.SpecWarning;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NodeAffinity;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.ensemble.validation.context.SpecWarning;
-import dev.quorate.model.FieldSets;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.FieldSets;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Map;
 import java.util.Optional;

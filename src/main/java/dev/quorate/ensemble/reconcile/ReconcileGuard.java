@@ -2,8 +2,8 @@ package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.reconcile.ClusterOwnershipTracker.Ownership;
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ClusterEvent;
 import dev.quorate.runtime.write.EventPublisher;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;

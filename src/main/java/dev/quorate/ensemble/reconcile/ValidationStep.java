@@ -11,7 +11,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.request;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

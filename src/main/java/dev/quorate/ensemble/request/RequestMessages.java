@@ -6,8 +6,8 @@ import dev.quorate.ensemble.request.Request.State;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
-import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.kubernetes.ResourceNames;
 import java.util.Locale;
 import java.util.Optional;
 

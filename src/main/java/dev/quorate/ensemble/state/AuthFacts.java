@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

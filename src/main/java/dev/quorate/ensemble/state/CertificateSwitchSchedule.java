@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.ensemble.state.ExternalCertificate.ClientTrust;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.CommonMetadata;
+import dev.quorate.model.spec.CommonMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Revisions;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Revisions;
+import dev.quorate.model.quorum.Role;
 import java.util.List;
 import java.util.Optional;
 

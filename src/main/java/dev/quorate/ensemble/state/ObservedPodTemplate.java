@@ -1,13 +1,13 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.FieldSelection;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.TlsStage;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.kubernetes.FieldSelection;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.HostName;
-import dev.quorate.model.Revision;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.TlsStage;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.quorum.HostName;
+import dev.quorate.model.quorum.Revision;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;

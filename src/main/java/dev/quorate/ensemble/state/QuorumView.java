@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.ensemble.state.ServerFacts.Serving;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.RevisionInputs;
+import dev.quorate.model.quorum.RevisionInputs;
 import java.util.Map;
 
 /**

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.MemberRecords;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.MemberRecords;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Optional;
 

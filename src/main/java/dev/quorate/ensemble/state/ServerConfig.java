@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

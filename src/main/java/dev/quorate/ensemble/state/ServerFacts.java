@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.VolumePath;
+import dev.quorate.model.kubernetes.VolumePath;
 import java.util.Optional;
 
 /**

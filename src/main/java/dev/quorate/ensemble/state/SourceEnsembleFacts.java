@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.Ensemble;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.PvcOrigin;
-import dev.quorate.model.PvcSettings;
+import dev.quorate.model.kubernetes.PvcOrigin;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.PvcSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.time.Instant;

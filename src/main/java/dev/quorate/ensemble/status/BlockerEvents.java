@@ -2,8 +2,8 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.MemberStatus;
-import dev.quorate.model.ConditionType;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

@@ -3,9 +3,9 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.ConditionValue.ConditionStatus;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.ConditionValue.ConditionStatus;
 import java.util.List;
 
 /**

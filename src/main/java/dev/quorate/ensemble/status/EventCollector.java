@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.status;
 
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ClusterEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,9 +5,9 @@ import dev.quorate.api.RolloutStatus;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Set;
 
 /**

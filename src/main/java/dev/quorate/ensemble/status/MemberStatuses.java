@@ -4,8 +4,8 @@ import dev.quorate.api.MemberStatus;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.MemberHealth;
-import dev.quorate.model.Revision;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.Revision;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.List;
 
 /**

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.VolumeFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.StorageSettings;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.StorageSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.stream.Stream;

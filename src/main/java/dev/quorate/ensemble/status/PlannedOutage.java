@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -3,10 +3,10 @@ package dev.quorate.ensemble.status;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.ensemble.state.health.QuorumSummary;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Set;
 
 /**

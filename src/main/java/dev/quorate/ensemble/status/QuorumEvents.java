@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.status;
 
-import static dev.quorate.model.ConditionType.QUORUM_AVAILABLE;
+import static dev.quorate.model.kubernetes.ConditionType.QUORUM_AVAILABLE;
 
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
 
 /**
  * Creates Kubernetes events when the quorum forms for the first time, is lost or is restored, and

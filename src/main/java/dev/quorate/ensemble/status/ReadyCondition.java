@@ -2,8 +2,8 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.health.QuorumSummary;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

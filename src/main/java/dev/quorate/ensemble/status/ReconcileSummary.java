@@ -6,9 +6,9 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.CaRotation;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.ValidationResult;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.spec.NewHistoryRequest;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.RolloutStatus;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.util.Objects;
 import java.util.Set;
 

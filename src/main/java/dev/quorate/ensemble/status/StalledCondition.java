@@ -6,8 +6,8 @@ import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.health.MemberHealth;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.time.Instant;
 import java.util.Optional;
 

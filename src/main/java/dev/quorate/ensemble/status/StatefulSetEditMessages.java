@@ -2,11 +2,11 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.FieldSelection;
-import dev.quorate.model.FieldSets;
-import dev.quorate.model.Labels;
-import dev.quorate.model.Role;
-import dev.quorate.model.StatefulSetEdit;
+import dev.quorate.model.kubernetes.FieldSelection;
+import dev.quorate.model.kubernetes.FieldSets;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.StatefulSetEdit;
+import dev.quorate.model.quorum.Role;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ClusterEvent;
 import java.util.List;
 import java.util.Set;
 

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -8,10 +8,10 @@ import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.ensemble.validation.rule.SaslRules;
-import dev.quorate.model.AuthSettings;
-import dev.quorate.model.AuthToLocalRule;
-import dev.quorate.model.KerberosPrincipal;
-import dev.quorate.model.KerberosSettings;
+import dev.quorate.model.spec.AuthSettings;
+import dev.quorate.model.spec.AuthToLocalRule;
+import dev.quorate.model.spec.KerberosPrincipal;
+import dev.quorate.model.spec.KerberosSettings;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Optional;
 

@@ -36,7 +36,7 @@ import dev.quorate.ensemble.validation.rule.ThresholdRules;
 import dev.quorate.ensemble.validation.rule.TlsRules;
 import dev.quorate.ensemble.validation.rule.UnusedFieldRules;
 import dev.quorate.ensemble.validation.rule.VersionRules;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Arrays;
 import java.util.Optional;

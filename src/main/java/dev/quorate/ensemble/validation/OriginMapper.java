@@ -6,9 +6,9 @@ import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.MigrationSpec;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.ensemble.validation.rule.OriginRules;
-import dev.quorate.model.Adoption;
-import dev.quorate.model.EnsembleOrigin;
-import dev.quorate.model.Migration;
+import dev.quorate.model.spec.Adoption;
+import dev.quorate.model.spec.EnsembleOrigin;
+import dev.quorate.model.spec.Migration;
 import java.util.Optional;
 
 /**

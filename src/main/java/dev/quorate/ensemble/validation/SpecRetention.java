@@ -5,7 +5,7 @@ import dev.quorate.api.RetentionPolicy;
 import dev.quorate.api.RetentionSpec;
 import dev.quorate.api.StorageSpec;
 import dev.quorate.api.ZookeeperClusterSpec;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 
 /** Reads {@code retention.whenDeleted} from a spec that may be invalid. */

@@ -4,7 +4,7 @@ import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.Optional;
 import java.util.OptionalLong;

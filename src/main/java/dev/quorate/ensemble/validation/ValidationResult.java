@@ -3,7 +3,7 @@ package dev.quorate.ensemble.validation;
 import dev.quorate.ensemble.validation.context.OpenAdvisory;
 import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.quorate.migration.carryover;
 
 import dev.quorate.ensemble.validation.context.ConfigKeys;
-import dev.quorate.zookeeper.ConfReport;
+import dev.quorate.zookeeper.fourletter.ConfReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.migration.carryover;
 
 import dev.quorate.ensemble.validation.context.LabelSelectors;
-import dev.quorate.model.Labels;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Role;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;

@@ -1,10 +1,10 @@
 package dev.quorate.migration.carryover;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.model.Labels;
 import dev.quorate.model.PravegaOperator;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.Role;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;

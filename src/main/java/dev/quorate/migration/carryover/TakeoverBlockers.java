@@ -1,6 +1,6 @@
 package dev.quorate.migration.carryover;
 
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.migration.carryover.InvalidFieldException;
 import dev.quorate.migration.carryover.PravegaCarryOver;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,9 +2,9 @@ package dev.quorate.migration.pravega;
 
 import dev.quorate.migration.carryover.InvalidFieldException;
 import dev.quorate.migration.carryover.ServerSettings;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MergePatch;
 import dev.quorate.model.PravegaOperator;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MergePatch;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

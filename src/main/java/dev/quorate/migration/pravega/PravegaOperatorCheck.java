@@ -1,7 +1,7 @@
 package dev.quorate.migration.pravega;
 
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.quorate.model.job;
 
-import dev.quorate.model.CommonMetadata;
+import dev.quorate.model.spec.CommonMetadata;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.quorate.model.job;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.util.List;
 import java.util.regex.Pattern;
 

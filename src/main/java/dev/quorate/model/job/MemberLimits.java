@@ -1,7 +1,7 @@
 package dev.quorate.model.job;
 
-import dev.quorate.model.JvmSettings;
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.JvmSettings;
+import dev.quorate.model.spec.RecordLimit;
 import java.util.Map;
 
 /**

@@ -1,6 +1,6 @@
 package dev.quorate.model.job;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 
 /**
  * The keys of the Secret with the credentials for S3 backup storage. The operator mounts these

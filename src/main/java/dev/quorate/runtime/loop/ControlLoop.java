@@ -1,6 +1,6 @@
 package dev.quorate.runtime.loop;
 
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.write.ApiRejection;

@@ -1,6 +1,6 @@
 package dev.quorate.runtime.notify;
 
-import dev.quorate.model.EventOccurrence;
+import dev.quorate.model.kubernetes.EventOccurrence;
 
 /**
  * An event for the webhook, with the resource that it is about.

@@ -1,7 +1,7 @@
 package dev.quorate.runtime.notify;
 
 import dev.quorate.model.Durations;
-import dev.quorate.model.EventOccurrence;
+import dev.quorate.model.kubernetes.EventOccurrence;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package dev.quorate.runtime.resource;
 
-import dev.quorate.model.CommonMetadata;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.CommonMetadata;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,7 +1,7 @@
 package dev.quorate.runtime.resource;
 
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Durations;
+import dev.quorate.model.kubernetes.ConditionValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;

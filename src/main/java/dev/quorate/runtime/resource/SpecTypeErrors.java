@@ -1,6 +1,6 @@
 package dev.quorate.runtime.resource;
 
-import dev.quorate.model.ConditionValue;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.util.List;
 import java.util.Optional;
 

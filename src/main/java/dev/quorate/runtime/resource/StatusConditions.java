@@ -1,10 +1,10 @@
 package dev.quorate.runtime.resource;
 
 import dev.quorate.api.Condition;
-import dev.quorate.model.ConditionType;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Conditions;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.ConditionType;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Conditions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

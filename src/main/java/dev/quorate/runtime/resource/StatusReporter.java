@@ -2,9 +2,9 @@ package dev.quorate.runtime.resource;
 
 import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.Condition;
-import dev.quorate.model.ClusterEvent;
-import dev.quorate.model.ConditionValue;
-import dev.quorate.model.EventOccurrence;
+import dev.quorate.model.kubernetes.ClusterEvent;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.EventOccurrence;
 import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.write.EventPublisher;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,10 +1,10 @@
 package dev.quorate.runtime.write;
 
-import dev.quorate.model.ClusterEvent;
-import dev.quorate.model.EventOccurrence;
-import dev.quorate.model.MergePatch;
 import dev.quorate.model.Sha256;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.ClusterEvent;
+import dev.quorate.model.kubernetes.EventOccurrence;
+import dev.quorate.model.kubernetes.MergePatch;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,8 +1,8 @@
 package dev.quorate.runtime.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MergePatch;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MergePatch;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

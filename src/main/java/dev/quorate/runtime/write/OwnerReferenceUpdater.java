@@ -1,6 +1,6 @@
 package dev.quorate.runtime.write;
 
-import dev.quorate.model.MergePatch;
+import dev.quorate.model.kubernetes.MergePatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -8,7 +8,7 @@ import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnodeSpec;
 import dev.quorate.ensemble.validation.context.ValidationTables;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
 import java.nio.file.Files;

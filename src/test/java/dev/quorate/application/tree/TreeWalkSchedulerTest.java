@@ -3,7 +3,7 @@ package dev.quorate.application.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.EmbeddedZooKeeper;
-import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.znode.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.TreeMap;

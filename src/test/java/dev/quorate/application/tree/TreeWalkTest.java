@@ -3,8 +3,8 @@ package dev.quorate.application.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.EmbeddedZooKeeper;
-import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
+import dev.quorate.zookeeper.znode.AclEntry;
+import dev.quorate.zookeeper.znode.Permission;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;

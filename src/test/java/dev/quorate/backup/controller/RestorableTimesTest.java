@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.backup.task.ArchiveCoverage;
-import dev.quorate.model.ConditionValue.ConditionStatus;
+import dev.quorate.model.kubernetes.ConditionValue.ConditionStatus;
 import dev.quorate.testing.Yaml;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperBackupScheduleStatus;
-import dev.quorate.model.Conditions;
+import dev.quorate.model.kubernetes.Conditions;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.ObservedStates;

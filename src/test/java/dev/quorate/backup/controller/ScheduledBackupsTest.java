@@ -6,7 +6,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupScheduleSpec;
 import dev.quorate.api.ZookeeperBackupStatus;
-import dev.quorate.model.ConditionValue;
+import dev.quorate.model.kubernetes.ConditionValue;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

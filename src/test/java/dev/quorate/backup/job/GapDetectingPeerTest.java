@@ -3,7 +3,7 @@ package dev.quorate.backup.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.model.HistoryEpochs;
+import dev.quorate.model.quorum.HistoryEpochs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.quorate.cli.adopt.source.Sources;
 import dev.quorate.cli.text.ColorMode;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.cli.adopt.source.Sources;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Jaas;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.testing.SecuredSource;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -3,9 +3,9 @@ package dev.quorate.ensemble.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.TlsMetrics;
-import dev.quorate.model.CertificateSource;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.spec.CertificateSource;
+import dev.quorate.model.spec.TlsSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ExternalCa.KeyFormat;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ExternalCa.KeyFormat;
 import java.security.GeneralSecurityException;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.testing.ExternalCa;
 import java.io.ByteArrayInputStream;
 import java.security.KeyStore;

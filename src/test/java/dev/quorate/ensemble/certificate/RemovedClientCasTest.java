@@ -3,9 +3,9 @@ package dev.quorate.ensemble.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.AuthSettings;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.spec.AuthSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ObservedStates;

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.quorum.AccessRulesStage;
 import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

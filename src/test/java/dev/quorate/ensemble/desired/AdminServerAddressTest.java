@@ -2,12 +2,12 @@ package dev.quorate.ensemble.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.Topology;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;

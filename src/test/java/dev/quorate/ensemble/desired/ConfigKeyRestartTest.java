@@ -6,7 +6,7 @@ import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
 import dev.quorate.ensemble.validation.context.ValidationTables;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;

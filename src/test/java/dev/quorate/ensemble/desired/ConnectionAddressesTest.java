@@ -3,12 +3,12 @@ package dev.quorate.ensemble.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MemberRecords;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.Topology;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MemberRecords;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.quorum.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Topologies;
 import java.util.Collections;

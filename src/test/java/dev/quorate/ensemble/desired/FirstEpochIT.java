@@ -4,7 +4,7 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.model.HistoryEpochs;
+import dev.quorate.model.quorum.HistoryEpochs;
 import dev.quorate.testing.EnsembleSession;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;

@@ -3,9 +3,9 @@ package dev.quorate.ensemble.desired;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.ScriptedEnsemble;
 import dev.quorate.testing.ScriptedMember;

@@ -8,7 +8,7 @@ import dev.quorate.testing.MemberModes;
 import dev.quorate.testing.ScriptedEnsemble;
 import dev.quorate.testing.ScriptedMember;
 import dev.quorate.testing.StaticZooCfg;
-import dev.quorate.zookeeper.FourLetterCommand;
+import dev.quorate.zookeeper.fourletter.FourLetterCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

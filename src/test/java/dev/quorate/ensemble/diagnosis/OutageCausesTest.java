@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
 import dev.quorate.testing.Ensembles;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

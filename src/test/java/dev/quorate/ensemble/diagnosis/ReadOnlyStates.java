@@ -10,9 +10,9 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
 import dev.quorate.ensemble.state.StableAddressFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ServerIdMapping;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.ServerIdMapping;
+import dev.quorate.model.quorum.ServerMode;
 import dev.quorate.testing.Ensembles;
 import java.util.TreeMap;
 

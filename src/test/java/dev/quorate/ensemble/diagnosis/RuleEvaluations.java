@@ -4,7 +4,7 @@ import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.diagnosis.sample.Thresholds;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;
 import java.util.List;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;

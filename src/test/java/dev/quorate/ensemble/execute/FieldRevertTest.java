@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.Cost;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.FieldCase;
 import dev.quorate.testing.FieldCases;
 import dev.quorate.testing.KubernetesBackupTool;

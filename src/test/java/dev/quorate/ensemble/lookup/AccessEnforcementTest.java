@@ -1,19 +1,19 @@
 package dev.quorate.ensemble.lookup;
 
-import static dev.quorate.model.AccessRulesStage.REQUIRED;
-import static dev.quorate.model.AccessRulesStage.WANTED;
+import static dev.quorate.model.quorum.AccessRulesStage.REQUIRED;
+import static dev.quorate.model.quorum.AccessRulesStage.WANTED;
 import static dev.quorate.testing.AccessRulesStates.notEnforcing;
 import static dev.quorate.testing.AccessRulesStates.recorded;
 import static dev.quorate.testing.AccessRulesStates.withOldPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.health.AccessRulesCheck;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;

@@ -13,7 +13,7 @@ import dev.quorate.ensemble.diagnosis.sample.Thresholds;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Yaml;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.status.StatusMetrics;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;

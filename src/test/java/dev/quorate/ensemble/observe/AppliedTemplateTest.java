@@ -3,9 +3,9 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;

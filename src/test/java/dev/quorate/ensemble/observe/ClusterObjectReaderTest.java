@@ -2,9 +2,9 @@ package dev.quorate.ensemble.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.AuthSettings;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.spec.AuthSettings;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Yaml;

@@ -3,9 +3,9 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.MemberId;
-import dev.quorate.zookeeper.FourLetterClient;
-import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.zookeeper.fourletter.FourLetterClient;
+import dev.quorate.zookeeper.fourletter.MemberProbe;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.AdminServerAddress;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

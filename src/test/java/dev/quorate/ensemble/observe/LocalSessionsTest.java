@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
-import dev.quorate.zookeeper.ConfReport;
-import dev.quorate.zookeeper.FourLetterResponse;
-import dev.quorate.zookeeper.MemberReports;
-import dev.quorate.zookeeper.MntrReport;
-import dev.quorate.zookeeper.SrvrReport;
+import dev.quorate.zookeeper.fourletter.ConfReport;
+import dev.quorate.zookeeper.fourletter.FourLetterResponse;
+import dev.quorate.zookeeper.fourletter.MemberReports;
+import dev.quorate.zookeeper.fourletter.MntrReport;
+import dev.quorate.zookeeper.fourletter.SrvrReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Map;
 import java.util.Optional;

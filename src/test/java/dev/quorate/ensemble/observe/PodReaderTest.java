@@ -3,8 +3,8 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.StableAddressFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;

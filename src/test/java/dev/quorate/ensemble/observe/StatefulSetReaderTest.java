@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.Role;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.SuperuserSecret;
 import dev.quorate.ensemble.state.SuperuserFacts;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
-import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.session.Login;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;

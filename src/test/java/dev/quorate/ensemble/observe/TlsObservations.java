@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.TlsSettings;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.PodFacts.UserRequests;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

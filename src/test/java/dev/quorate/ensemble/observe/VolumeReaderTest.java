@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.planner;
 
-import static dev.quorate.model.AccessRulesStage.NONE;
-import static dev.quorate.model.AccessRulesStage.REQUIRED;
-import static dev.quorate.model.AccessRulesStage.WANTED;
+import static dev.quorate.model.quorum.AccessRulesStage.NONE;
+import static dev.quorate.model.quorum.AccessRulesStage.REQUIRED;
+import static dev.quorate.model.quorum.AccessRulesStage.WANTED;
 import static dev.quorate.testing.AccessRulesStates.notEnforcing;
 import static dev.quorate.testing.AccessRulesStates.recorded;
 import static dev.quorate.testing.AccessRulesStates.withOldPods;
@@ -15,10 +15,10 @@ import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RecordKeys;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;

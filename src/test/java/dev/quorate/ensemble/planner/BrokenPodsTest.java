@@ -2,7 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.MaintenanceWindow;
+import dev.quorate.model.spec.MaintenanceWindow;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.SuperuserFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedMemberBuilder;
 import dev.quorate.testing.ObservedStates;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.Service;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberRecords;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.MemberRecords;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RestoreTrials;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.RecentObservations;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MaintenanceWindow;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.MaintenanceWindow;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;

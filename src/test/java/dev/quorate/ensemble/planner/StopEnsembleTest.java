@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.model.StorageSettings;
+import dev.quorate.model.spec.StorageSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

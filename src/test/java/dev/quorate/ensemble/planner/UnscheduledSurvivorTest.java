@@ -3,9 +3,9 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;

@@ -1,15 +1,15 @@
 package dev.quorate.ensemble.reconcile;
 
-import static dev.quorate.model.AccessRulesStage.NONE;
-import static dev.quorate.model.AccessRulesStage.REQUIRED;
-import static dev.quorate.model.AccessRulesStage.WANTED;
+import static dev.quorate.model.quorum.AccessRulesStage.NONE;
+import static dev.quorate.model.quorum.AccessRulesStage.REQUIRED;
+import static dev.quorate.model.quorum.AccessRulesStage.WANTED;
 import static dev.quorate.testing.AccessRulesStates.notEnforcing;
 import static dev.quorate.testing.AccessRulesStates.recorded;
 import static dev.quorate.testing.AccessRulesStates.withOldPods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.context.SpecWarning;
-import dev.quorate.model.AccessRulesStage;
+import dev.quorate.model.quorum.AccessRulesStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.TlsFactsBuilder;

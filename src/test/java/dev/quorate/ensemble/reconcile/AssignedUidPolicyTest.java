@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.MemberRecords;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.MemberRecords;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Optional;

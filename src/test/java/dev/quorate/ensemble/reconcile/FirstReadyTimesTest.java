@@ -3,7 +3,7 @@ package dev.quorate.ensemble.reconcile;
 import static dev.quorate.testing.ObservedStates.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.ObservedStates;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;

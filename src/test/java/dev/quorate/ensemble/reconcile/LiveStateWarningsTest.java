@@ -10,7 +10,7 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,11 +3,11 @@ package dev.quorate.ensemble.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.ServerFacts.Serving;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.quorate.api.AdvisoryStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OpenAdvisory;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import org.junit.jupiter.api.Test;

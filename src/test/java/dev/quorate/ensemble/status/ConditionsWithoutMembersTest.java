@@ -3,8 +3,8 @@ package dev.quorate.ensemble.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.TlsSecrets;

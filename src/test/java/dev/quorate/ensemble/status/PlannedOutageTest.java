@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;

@@ -16,7 +16,7 @@ import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.ensemble.diagnosis.sample.Thresholds;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.kubernetes.ClusterEvent;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Kstatus;
 import dev.quorate.testing.ObservedStates;

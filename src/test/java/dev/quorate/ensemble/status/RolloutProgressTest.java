@@ -3,7 +3,7 @@ package dev.quorate.ensemble.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.RolloutStatus;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import org.junit.jupiter.api.Test;

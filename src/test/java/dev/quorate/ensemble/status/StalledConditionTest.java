@@ -3,12 +3,12 @@ package dev.quorate.ensemble.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.TlsStage;
 import dev.quorate.model.job.BackupStorage;
 import dev.quorate.model.job.BackupStorageType;
 import dev.quorate.model.job.JobImage;
 import dev.quorate.model.job.RestoreSource;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.JoinQueues;
 import dev.quorate.testing.ObservedStates;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.ensemble.diagnosis.MessageMarkdown;
-import dev.quorate.model.ConditionType;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionType;
 import dev.quorate.testing.GeneratedBlock;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static dev.quorate.testing.KubectlWait.WAITS;
 import static dev.quorate.testing.ObservedStates.healthy;
 
 import dev.quorate.ensemble.plan.ChangeSlot;
-import dev.quorate.model.MaintenanceWindow;
+import dev.quorate.model.spec.MaintenanceWindow;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package dev.quorate.ensemble.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ClientServiceSpec;
-import dev.quorate.model.Adoption;
-import dev.quorate.model.EnsembleOrigin;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerIdMapping;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.ServerIdMapping;
+import dev.quorate.model.spec.Adoption;
+import dev.quorate.model.spec.EnsembleOrigin;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
 import org.junit.jupiter.api.Test;
 
 class NameRulesTest {

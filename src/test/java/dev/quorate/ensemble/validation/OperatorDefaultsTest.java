@@ -3,8 +3,8 @@ package dev.quorate.ensemble.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.model.ZooKeeperVersion;
 import dev.quorate.model.job.JobImage;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.model.PodSettings;
+import dev.quorate.model.spec.PodSettings;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import java.util.List;
 import java.util.Optional;

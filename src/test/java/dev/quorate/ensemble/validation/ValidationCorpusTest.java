@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import dev.quorate.testing.ValidationCorpusFile;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.quorate.ensemble.validation.context.OpenAdvisory;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.context.VersionTable.Advisory;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

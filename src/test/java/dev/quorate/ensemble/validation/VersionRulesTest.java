@@ -7,7 +7,7 @@ import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

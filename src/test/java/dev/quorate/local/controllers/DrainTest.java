@@ -3,9 +3,9 @@ package dev.quorate.local.controllers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.Role;
-import dev.quorate.model.Topology;
+import dev.quorate.model.quorum.PodDnsMode;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.Topology;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;
 import io.fabric8.kubernetes.api.model.HasMetadata;

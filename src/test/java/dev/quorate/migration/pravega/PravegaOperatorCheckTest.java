@@ -3,8 +3,8 @@ package dev.quorate.migration.pravega;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

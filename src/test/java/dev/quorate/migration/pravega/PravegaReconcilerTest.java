@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.Yaml;

@@ -3,7 +3,7 @@ package dev.quorate.migration.pravega;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Yaml;
 import java.time.Instant;
 import java.util.List;

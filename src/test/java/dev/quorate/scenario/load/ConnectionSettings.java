@@ -1,7 +1,7 @@
 package dev.quorate.scenario.load;
 
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.nio.file.Files;

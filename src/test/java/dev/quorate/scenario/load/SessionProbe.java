@@ -1,7 +1,7 @@
 package dev.quorate.scenario.load;
 
-import dev.quorate.model.HostName;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.HostName;
+import dev.quorate.model.quorum.ServerLine;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.quorate.scenario.login;
 
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.quorate.api.crd;
 
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.rule.ReservedPodSettings;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

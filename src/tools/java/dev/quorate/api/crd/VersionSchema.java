@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;

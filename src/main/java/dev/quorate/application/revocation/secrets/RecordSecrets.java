@@ -1,9 +1,9 @@
 package dev.quorate.application.revocation.secrets;
 
 import dev.quorate.ensemble.desired.AuthSecrets;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MergePatch;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.MergePatch;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

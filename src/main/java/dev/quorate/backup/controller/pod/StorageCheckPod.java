@@ -4,10 +4,10 @@ import dev.quorate.backup.task.StorageCheckTask;
 import dev.quorate.ensemble.desired.job.JobPod;
 import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
 import dev.quorate.ensemble.desired.pod.JobPodSpec;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.job.BackupStorage;
 import dev.quorate.model.job.JobImage;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 

@@ -4,7 +4,7 @@ import dev.quorate.cli.adopt.source.ShortHostNames;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.Optional;
 
 /** Finds why a source can only be migrated offline, by importing a copy of its files. */

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.KerberosNames;
 import dev.quorate.migration.carryover.ServerSettings;
-import dev.quorate.model.AuthToLocalRule;
 import dev.quorate.model.Jaas;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
+import dev.quorate.model.spec.AuthToLocalRule;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Base64;

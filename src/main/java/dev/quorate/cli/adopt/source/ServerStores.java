@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.ensemble.certificate.KeyStoreFile;
 import dev.quorate.migration.carryover.ServerSettings;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.SecretData;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.kubernetes.SecretData;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Map;

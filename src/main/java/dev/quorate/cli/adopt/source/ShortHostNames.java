@@ -1,8 +1,8 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.migration.carryover.ServerSettings;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

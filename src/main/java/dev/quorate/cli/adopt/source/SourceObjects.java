@@ -1,8 +1,8 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.model.Labels;
-import dev.quorate.model.ServiceClientPort;
-import dev.quorate.model.VolumePath;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.VolumePath;
+import dev.quorate.model.quorum.ServiceClientPort;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

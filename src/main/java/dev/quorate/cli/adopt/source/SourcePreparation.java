@@ -1,7 +1,7 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.migration.carryover.ServerSettings;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;

@@ -1,9 +1,9 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.migration.carryover.ServerSettings;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerPort;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

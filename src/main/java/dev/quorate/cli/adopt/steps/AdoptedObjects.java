@@ -2,8 +2,8 @@ package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.adopt.source.SourceInstaller;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -5,9 +5,9 @@ import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
 import dev.quorate.cli.cluster.CommandException;
-import dev.quorate.model.Conditions;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.SourceRequest.Action;
+import dev.quorate.model.kubernetes.Conditions;
+import dev.quorate.model.quorum.ServerLine;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import static dev.quorate.cli.adopt.steps.Progress.Done.DONE;
 import static dev.quorate.cli.adopt.steps.Progress.waiting;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static dev.quorate.cli.adopt.steps.Progress.Done.DONE;
 
 import dev.quorate.cli.adopt.AdoptionCheck;
 import dev.quorate.cli.cluster.CommandException;
-import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Conditions;
+import dev.quorate.model.kubernetes.ResourceNames;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Objects;
 import java.util.Optional;

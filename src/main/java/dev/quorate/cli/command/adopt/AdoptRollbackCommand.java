@@ -4,7 +4,7 @@ import dev.quorate.cli.adopt.steps.InPlaceRollback;
 import dev.quorate.cli.adopt.steps.MigrationRollback;
 import dev.quorate.cli.adopt.steps.Takeover;
 import dev.quorate.cli.cluster.CommandContext;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -6,7 +6,7 @@ import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourcePods;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -11,8 +11,8 @@ import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.Labels;
 import java.time.Duration;
 import java.util.Optional;
 

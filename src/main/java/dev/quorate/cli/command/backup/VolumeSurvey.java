@@ -9,7 +9,7 @@ import dev.quorate.cli.command.backup.RecoverCommand.DataSummary;
 import dev.quorate.cli.text.Table;
 import dev.quorate.ensemble.state.health.DataLossCheck;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.ResourceNames;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.Comparator;

@@ -11,7 +11,7 @@ import dev.quorate.cli.command.ImpactPrinter;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.PlanScreen;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.quorate.cli.command.TimeoutOption;
 import dev.quorate.cli.screen.DisruptionPreview;
 import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;

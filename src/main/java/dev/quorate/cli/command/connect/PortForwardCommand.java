@@ -5,7 +5,7 @@ import dev.quorate.cli.cluster.EnsemblePortForwarder;
 import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package dev.quorate.cli.command.connect;
 
-import dev.quorate.zookeeper.ZooKeeperShell;
+import dev.quorate.zookeeper.znode.ZooKeeperShell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.api.KerberosNames;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Jaas;
-import dev.quorate.model.KerberosSettings;
-import dev.quorate.model.TlsStage;
-import dev.quorate.model.Topology.Security;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.KerberosSettings;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

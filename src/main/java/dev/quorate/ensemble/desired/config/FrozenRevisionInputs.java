@@ -1,12 +1,12 @@
 package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.ensemble.desired.object.PropertiesText;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.JarResources;
-import dev.quorate.model.LoggingSettings;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.RecordLimit;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.LoggingSettings;
+import dev.quorate.model.spec.RecordLimit;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import java.util.Set;

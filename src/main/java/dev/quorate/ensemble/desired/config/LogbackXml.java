@@ -3,7 +3,7 @@ package dev.quorate.ensemble.desired.config;
 import dev.quorate.api.LogFormat;
 import dev.quorate.api.LogLevel;
 import dev.quorate.model.JarResources;
-import dev.quorate.model.LoggingSettings;
+import dev.quorate.model.spec.LoggingSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

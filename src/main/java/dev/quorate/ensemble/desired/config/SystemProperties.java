@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.desired.config;
 
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

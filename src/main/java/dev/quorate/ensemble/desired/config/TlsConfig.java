@@ -1,13 +1,13 @@
 package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.api.TlsMetrics;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.TlsSettings;
-import dev.quorate.model.TlsStage;
-import dev.quorate.model.Topology.Security;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.TlsSettings;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,13 +1,13 @@
 package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.ensemble.desired.object.PropertiesText;
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.RecordLimit;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.StorageSettings;
-import dev.quorate.model.Topology.Security;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.RecordLimit;
+import dev.quorate.model.spec.StorageSettings;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.time.Duration;

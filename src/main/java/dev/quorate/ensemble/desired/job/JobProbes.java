@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.desired.job;
 
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.BackupEnvVar;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Probe;

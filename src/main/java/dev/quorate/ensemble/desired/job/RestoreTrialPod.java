@@ -4,11 +4,11 @@ import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.pod.BackupStorageAccess;
 import dev.quorate.ensemble.desired.pod.JobPodSpec;
 import dev.quorate.ensemble.desired.pod.RestoreTemplate;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.BackupStorage;
 import dev.quorate.model.job.RestoreSource;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.desired.object;
 
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;

@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.PodParts;
-import dev.quorate.model.AdminServerAddress;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ServerPort;
-import dev.quorate.model.Topology;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 

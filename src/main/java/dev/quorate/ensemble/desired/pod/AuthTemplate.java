@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.PodParts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.Topology;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;

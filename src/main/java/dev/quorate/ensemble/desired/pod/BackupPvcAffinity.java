@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.Fingerprint;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;

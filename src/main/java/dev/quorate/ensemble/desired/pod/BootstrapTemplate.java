@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.PodParts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;

@@ -2,12 +2,12 @@ package dev.quorate.ensemble.desired.pod;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.ensemble.desired.object.CanonicalJson;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.PodSecurityDefaults;
-import dev.quorate.model.Role;
-import dev.quorate.model.Topology;
 import dev.quorate.model.job.BackupStorage;
 import dev.quorate.model.job.JobImage;
+import dev.quorate.model.kubernetes.PodSecurityDefaults;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.NodeAffinity;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
-import dev.quorate.model.JoinQueue;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.quorum.JoinQueue;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.SystemProperties;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.JvmSettings;
-import dev.quorate.model.MemberMount;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.JvmSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.config.ZooCfg;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberMount;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired.pod;
 
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.PodSecurityDefaults;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.PodSecurityDefaults;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.desired.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;

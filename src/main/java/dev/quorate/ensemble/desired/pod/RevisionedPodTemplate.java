@@ -5,13 +5,13 @@ import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.TlsConfig;
 import dev.quorate.ensemble.desired.object.CanonicalJson;
 import dev.quorate.ensemble.desired.object.Fingerprint;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.NewHistoryRequest;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.Role;
-import dev.quorate.model.Topology;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.Topology;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.NewHistoryRequest;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 
 /**

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.FrozenRevisionInputs;
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerPort;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;

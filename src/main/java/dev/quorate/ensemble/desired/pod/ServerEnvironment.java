@@ -3,12 +3,12 @@ package dev.quorate.ensemble.desired.pod;
 import static dev.quorate.ensemble.desired.object.PodParts.envVar;
 
 import dev.quorate.ensemble.desired.object.PodParts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

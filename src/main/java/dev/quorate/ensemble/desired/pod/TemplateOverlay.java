@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.ensemble.desired.object.CanonicalJson;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.util.List;
 import java.util.Optional;
 

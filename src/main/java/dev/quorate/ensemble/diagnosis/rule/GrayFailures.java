@@ -7,7 +7,7 @@ import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 import java.time.Duration;
 
 /**

@@ -9,7 +9,7 @@ import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.diagnosis.sample.RejectedRequest;
 import dev.quorate.ensemble.state.health.OversizedRecord;
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.RecordLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

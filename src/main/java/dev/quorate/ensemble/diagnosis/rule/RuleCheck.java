@@ -2,7 +2,7 @@ package dev.quorate.ensemble.diagnosis.rule;
 
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

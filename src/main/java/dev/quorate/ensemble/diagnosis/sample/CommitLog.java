@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.RecordLimit;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;

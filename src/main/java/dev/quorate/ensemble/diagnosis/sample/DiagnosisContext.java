@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Map;
 

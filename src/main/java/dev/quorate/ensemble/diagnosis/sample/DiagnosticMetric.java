@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.zookeeper.MetricNames;
-import dev.quorate.zookeeper.MntrReport;
+import dev.quorate.zookeeper.fourletter.MetricNames;
+import dev.quorate.zookeeper.fourletter.MntrReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.zookeeper.MntrReport;
+import dev.quorate.zookeeper.fourletter.MntrReport;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalDouble;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
-import dev.quorate.model.HistoryEpochs;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.HistoryEpochs;
+import dev.quorate.model.quorum.MemberId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

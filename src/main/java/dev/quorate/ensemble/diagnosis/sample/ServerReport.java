@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.zookeeper.ConfReport;
-import dev.quorate.zookeeper.MemberReports;
-import dev.quorate.zookeeper.MntrReport;
-import dev.quorate.zookeeper.ParsedResponse;
+import dev.quorate.zookeeper.fourletter.ConfReport;
+import dev.quorate.zookeeper.fourletter.MemberReports;
+import dev.quorate.zookeeper.fourletter.MntrReport;
+import dev.quorate.zookeeper.fourletter.ParsedResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;

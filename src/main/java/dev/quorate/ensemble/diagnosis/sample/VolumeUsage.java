@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MemberMount;
-import dev.quorate.zookeeper.ConfReport;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.zookeeper.fourletter.ConfReport;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 import java.util.OptionalDouble;

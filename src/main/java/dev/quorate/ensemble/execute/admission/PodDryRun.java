@@ -2,8 +2,8 @@ package dev.quorate.ensemble.execute.admission;
 
 import dev.quorate.ensemble.plan.AdmissionRemedies;
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.QuotaCheck;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.execute.apply;
 
-import dev.quorate.model.FieldSets;
-import dev.quorate.model.Labels;
-import dev.quorate.model.StatefulSetEdit;
+import dev.quorate.model.kubernetes.FieldSets;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.StatefulSetEdit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -4,11 +4,11 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.RemainingVoters;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerLine.ClientPort;
-import dev.quorate.model.TlsStage;
-import dev.quorate.zookeeper.Login;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerLine.ClientPort;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.zookeeper.session.Login;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
  * this moment (invariant I1).
  */
 public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
-  /** The check of one server; see {@link dev.quorate.zookeeper.WriteCheck}. */
+  /** The check of one server; see {@link dev.quorate.zookeeper.session.WriteCheck}. */
   @FunctionalInterface
   public interface ServerCheck {
     Optional<String> findFailure(ClientPort server, Login.Anonymous login);

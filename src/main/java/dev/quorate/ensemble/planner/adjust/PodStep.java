@@ -10,10 +10,10 @@ import dev.quorate.ensemble.planner.recovery.RecoveryRule;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.NewHistoryRequest;
 import java.util.List;
 import java.util.Optional;
 

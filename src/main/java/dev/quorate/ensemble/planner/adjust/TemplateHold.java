@@ -9,7 +9,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.policy.ChangeSlotGate;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,11 +7,11 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.volume.TerminatingPvcs;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.NewHistoryRequest;
 import java.util.List;
 
 /**

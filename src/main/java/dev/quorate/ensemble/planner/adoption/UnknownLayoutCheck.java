@@ -6,11 +6,11 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerFacts.LogDirectory;
 import dev.quorate.ensemble.state.SourceDirectories;
-import dev.quorate.model.Adoption;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.Adoption;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Optional;
 
 /**

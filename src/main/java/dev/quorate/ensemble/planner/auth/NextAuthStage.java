@@ -2,10 +2,10 @@ package dev.quorate.ensemble.planner.auth;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.AuthSettings;
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.spec.AuthSettings;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;

@@ -11,10 +11,10 @@ import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.health.MemberHealthCheck;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.MembershipDrift;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MembershipChange;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MembershipChange;
+import dev.quorate.model.quorum.Role;
 import java.time.Duration;
 import java.util.Optional;
 

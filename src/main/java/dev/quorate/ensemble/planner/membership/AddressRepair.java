@@ -4,10 +4,10 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.health.MembershipDrift;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MembershipChange;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MembershipChange;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Optional;
 import java.util.function.Predicate;
 

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.planner.membership;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MembershipChange;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MembershipChange;
 
 /**
  * Builds the reconfiguration that removes a member from the dynamic configuration. The request is

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 
 /**

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 import java.util.List;
 
 /**

@@ -7,7 +7,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -8,9 +8,9 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.MembershipDrift;
 import dev.quorate.ensemble.state.health.QuorumSummary;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.planner.migration;
 
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

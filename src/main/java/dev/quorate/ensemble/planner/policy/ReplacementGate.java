@@ -10,8 +10,8 @@ import dev.quorate.ensemble.planner.restart.MemberAvailability;
 import dev.quorate.ensemble.planner.restart.RestartGate;
 import dev.quorate.ensemble.planner.restart.RollingRestartRule;
 import dev.quorate.ensemble.planner.volume.VolumeExpansionRule;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.DataTimes;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -6,9 +6,9 @@ import dev.quorate.ensemble.plan.PendingSteps;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.kubernetes.Labels;
 import java.time.Instant;
 import java.util.Optional;
 

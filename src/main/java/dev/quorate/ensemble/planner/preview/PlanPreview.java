@@ -8,7 +8,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanOutline;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.util.List;
 import java.util.Optional;
 

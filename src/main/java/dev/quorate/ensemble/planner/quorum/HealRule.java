@@ -12,7 +12,7 @@ import dev.quorate.ensemble.planner.volume.UrgentExpansion;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 
 /**

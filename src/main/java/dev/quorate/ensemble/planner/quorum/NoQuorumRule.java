@@ -11,7 +11,7 @@ import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.ServerLine;
 
 /**
  * Handles an ensemble without a quorum, whose membership cannot be changed. It replaces pods that

@@ -3,10 +3,10 @@ package dev.quorate.ensemble.planner.recovery;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.job.RestoreSource;
+import dev.quorate.model.spec.Ensemble;
 import java.util.List;
 
 /**

@@ -3,10 +3,10 @@ package dev.quorate.ensemble.planner.recovery;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.health.FormationState;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.RequestExpiry;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.NewHistoryRequest;
 import java.util.Optional;
 
 /**

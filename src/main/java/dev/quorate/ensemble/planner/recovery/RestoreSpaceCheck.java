@@ -3,7 +3,7 @@ package dev.quorate.ensemble.planner.recovery;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.ByteSize;
-import dev.quorate.model.MemberMount;
+import dev.quorate.model.kubernetes.MemberMount;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.planner.recovery;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Optional;
 
 /**

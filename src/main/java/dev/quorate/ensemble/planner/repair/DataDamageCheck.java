@@ -8,7 +8,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

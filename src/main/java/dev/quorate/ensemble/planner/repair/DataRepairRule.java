@@ -10,7 +10,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.RepairMark;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.time.Duration;
 import java.util.Optional;
 

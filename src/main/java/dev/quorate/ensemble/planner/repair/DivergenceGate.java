@@ -6,9 +6,9 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import java.util.Comparator;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.model.Reason;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.TlsStage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;

@@ -5,8 +5,8 @@ import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberRecords.Quarantine;
+import dev.quorate.model.quorum.MemberRecords.Quarantine;
+import dev.quorate.model.spec.Ensemble;
 import java.util.TreeMap;
 
 /**

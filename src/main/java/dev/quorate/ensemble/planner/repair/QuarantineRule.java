@@ -6,9 +6,9 @@ import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberRecords.Quarantine;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberRecords.Quarantine;
+import dev.quorate.model.quorum.Role;
 import java.util.TreeSet;
 
 /**

@@ -12,9 +12,9 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.health.MembershipDiff;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 
 /**

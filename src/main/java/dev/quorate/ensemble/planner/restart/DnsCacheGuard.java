@@ -6,9 +6,9 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.PodDnsMode;
 import java.time.Instant;
 import java.util.Optional;
 

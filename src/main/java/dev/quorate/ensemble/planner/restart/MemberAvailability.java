@@ -8,9 +8,9 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.PodReadiness;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.ensemble.state.health.RestartReason;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.planner.restart;
 
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.VoterPlacement;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MemberRecords;
-import dev.quorate.model.MemberRecords.Spread;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.MemberRecords;
+import dev.quorate.model.quorum.MemberRecords.Spread;
+import dev.quorate.model.spec.Ensemble;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;

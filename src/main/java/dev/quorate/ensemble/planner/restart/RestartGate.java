@@ -4,8 +4,8 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Named;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
 import java.util.List;
 import java.util.Optional;
 

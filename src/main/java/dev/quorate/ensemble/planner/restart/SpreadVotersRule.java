@@ -6,8 +6,8 @@ import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
 import java.util.List;
 
 /**

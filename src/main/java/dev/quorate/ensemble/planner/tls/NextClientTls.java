@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.planner.tls;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.ClientTls;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.quorum.ClientTls;
+import dev.quorate.model.spec.Ensemble;
 
 /**
  * Determines whether new pods accept TLS from clients. Removing {@code spec.tls} takes two rolling

@@ -6,12 +6,12 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
-import dev.quorate.model.TlsSettings;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.TlsSettings;
 import java.util.ArrayList;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

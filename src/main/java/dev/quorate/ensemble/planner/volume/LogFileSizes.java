@@ -3,10 +3,10 @@ package dev.quorate.ensemble.planner.volume;
 import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 
 /**
  * Keeps the small transaction log files of a small volume until that volume has really grown. If

@@ -3,10 +3,10 @@ package dev.quorate.ensemble.planner.volume;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.planner.volume;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
-import dev.quorate.model.DataLayout;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.DataLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

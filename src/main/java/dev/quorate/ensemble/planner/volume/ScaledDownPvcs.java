@@ -5,9 +5,9 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.MemberMount;
-import dev.quorate.model.StorageSettings;
+import dev.quorate.model.kubernetes.MemberMount;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.StorageSettings;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.planner.volume;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Optional;
 
 /**

@@ -4,9 +4,9 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.spec.Ensemble;
 import java.util.List;
 
 /**

@@ -4,11 +4,11 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.AccessRulesStage;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.AccessRulesStage;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state.health;
 
-import dev.quorate.model.MemberMount;
+import dev.quorate.model.kubernetes.MemberMount;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package dev.quorate.ensemble.state.health;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.quorum.ServerMode;
+import dev.quorate.model.spec.Ensemble;
 
 /**
  * Determines which members with ephemeral storage still have data. The state of a pod can suggest

@@ -4,11 +4,11 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
-import dev.quorate.model.JoinQueue;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretRedactor;
+import dev.quorate.model.kubernetes.ResourceKeys;
+import dev.quorate.model.quorum.JoinQueue;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state.health;
 
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
 
 /**
  * The state of one member, as a reason and an explanatory message. {@link MemberHealthCheck}

@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.state.health;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerLine;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;

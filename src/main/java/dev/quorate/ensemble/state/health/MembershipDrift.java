@@ -2,10 +2,10 @@ package dev.quorate.ensemble.state.health;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerLine;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.QuorumConfig;
+import dev.quorate.model.quorum.ServerLine;
 import java.util.Comparator;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.state.health;
 
 import static dev.quorate.model.ByteSize.MEBIBYTE;
 
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.RecordLimit;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.state.health;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
-import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.quorum.QuorumConfig;
 
 /**
  * Formats the state of the quorum in the same way for all messages, for example "3 of 3 voters

@@ -3,12 +3,12 @@ package dev.quorate.ensemble.state.health;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Revisions;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.Revisions;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Optional;
 
 /**

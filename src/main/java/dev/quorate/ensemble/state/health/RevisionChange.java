@@ -2,11 +2,11 @@ package dev.quorate.ensemble.state.health;
 
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.RevisionInputs;
-import dev.quorate.model.Revisions;
-import dev.quorate.model.Role;
 import dev.quorate.model.Timestamps;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.RevisionInputs;
+import dev.quorate.model.quorum.Revisions;
+import dev.quorate.model.quorum.Role;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state.health;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.validation.context;
 
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

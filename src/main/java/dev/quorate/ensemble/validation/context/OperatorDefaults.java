@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.validation.context;
 
-import dev.quorate.model.ZooKeeperVersion;
 import dev.quorate.model.job.JobImage;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -4,7 +4,7 @@ import dev.quorate.api.PodSettingsSpec;
 import dev.quorate.api.StorageSpec;
 import dev.quorate.api.VolumeSpec;
 import dev.quorate.api.ZookeeperClusterSpec;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.validation.context;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.quorate.ensemble.validation.context.ConfigKeys.Prerequisite;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.RecordLimit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

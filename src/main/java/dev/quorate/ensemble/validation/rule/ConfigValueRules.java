@@ -8,7 +8,7 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.RecordLimit;
+import dev.quorate.model.spec.RecordLimit;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

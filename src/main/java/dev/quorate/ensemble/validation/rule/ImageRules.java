@@ -4,7 +4,7 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.Locale;
 import java.util.regex.Pattern;
 

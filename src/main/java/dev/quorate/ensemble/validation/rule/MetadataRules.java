@@ -4,7 +4,7 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Predicate;

@@ -5,7 +5,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 import java.util.regex.Pattern;
 
 /**

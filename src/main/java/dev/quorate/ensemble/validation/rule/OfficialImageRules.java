@@ -6,7 +6,7 @@ import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.kubernetes.ResourceKeys;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

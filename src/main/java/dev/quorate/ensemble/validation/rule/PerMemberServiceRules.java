@@ -6,7 +6,7 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.HostName;
+import dev.quorate.model.quorum.HostName;
 
 /**
  * Checks that {@code spec.clientService.perMember} lets clients outside the Kubernetes cluster

@@ -5,10 +5,10 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceNames;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.kubernetes.ResourceNames;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.spec.Ensemble;
 import java.util.Optional;
 
 /**

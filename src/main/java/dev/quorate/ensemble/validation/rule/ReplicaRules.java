@@ -2,7 +2,7 @@ package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.Ensemble;
+import dev.quorate.model.spec.Ensemble;
 
 /** Checks that the number of voters is odd. {@link NumberRangeRule} checks its range. */
 public final class ReplicaRules {

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.validation.rule;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
-import dev.quorate.model.MemberMount;
+import dev.quorate.model.kubernetes.MemberMount;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.validation.rule;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 
 /** Validates the {@code restart-at} and {@code plan} annotations. */
 public final class RolloutRules {

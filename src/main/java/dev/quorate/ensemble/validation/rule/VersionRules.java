@@ -6,7 +6,7 @@ import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
-import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.model.spec.ZooKeeperVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.quorate.cli.adopt.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.ServerMode;
+import dev.quorate.model.quorum.ServerMode;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

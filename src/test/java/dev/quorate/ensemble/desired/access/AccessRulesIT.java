@@ -11,7 +11,7 @@ import dev.quorate.application.access.SubtreeRule;
 import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.model.RecordKeys;
+import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.SuperuserAccess;
 import dev.quorate.testing.SyncGuard;

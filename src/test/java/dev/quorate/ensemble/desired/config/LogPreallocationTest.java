@@ -2,7 +2,7 @@ package dev.quorate.ensemble.desired.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.quorum.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

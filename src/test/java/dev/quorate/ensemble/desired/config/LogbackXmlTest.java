@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.LogFormat;
 import dev.quorate.api.LogLevel;
-import dev.quorate.model.LoggingSettings;
+import dev.quorate.model.spec.LoggingSettings;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.desired.config;
 
-import dev.quorate.model.AuthStage;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.AuthStage;
+import dev.quorate.model.quorum.TlsStage;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Topologies;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.desired.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.job.JobImage;
+import dev.quorate.model.kubernetes.PodSecurityDefaults;
 import dev.quorate.testing.Ensembles;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.List;

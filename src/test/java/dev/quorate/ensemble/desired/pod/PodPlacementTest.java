@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
-import dev.quorate.model.Labels;
-import dev.quorate.model.Role;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.DesiredResourcesCase;
 import dev.quorate.ensemble.desired.config.ConfigFiles;
-import dev.quorate.model.Ensemble;
-import dev.quorate.model.Role;
-import dev.quorate.model.Topology.Security;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.Container;

@@ -4,7 +4,7 @@ import dev.quorate.ensemble.planner.repair.DataDamageCheck;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.ServerFacts.Load;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.ObservedStates;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -8,7 +8,7 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.StableAddressFacts;
-import dev.quorate.model.Labels;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;

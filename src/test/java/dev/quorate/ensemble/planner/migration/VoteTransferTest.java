@@ -2,9 +2,9 @@ package dev.quorate.ensemble.planner.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerIdMapping;
+import dev.quorate.model.quorum.MemberId;
+import dev.quorate.model.quorum.Role;
+import dev.quorate.model.quorum.ServerIdMapping;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

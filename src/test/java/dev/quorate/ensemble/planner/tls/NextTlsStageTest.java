@@ -2,7 +2,7 @@ package dev.quorate.ensemble.planner.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.quorum.TlsStage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.MemberId;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;

@@ -3,8 +3,8 @@ package dev.quorate.ensemble.state.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.PodFacts.Exit;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.ObservedStates;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.state.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.quorum.MemberId;
 import dev.quorate.testing.ObservedStates;
 import org.junit.jupiter.api.Test;
 
