@@ -91,7 +91,7 @@ class AreasTest(unittest.TestCase):
         expected = {
             "src/main/resources/dev/quorate/desired/start.sh": ["simulation", "crash", "membership", "storage"],
             f"{MAIN}application/sasl/Example.java": ["crash", "versions", "tls", "clients", "sasl", "migration"],
-            "src/test/java/dev/quorate/scenario/CanaryIT.java": ["roll"],
+            "src/test/java/dev/quorate/scenario/restart/CanaryIT.java": ["roll"],
             "src/test/java/dev/quorate/e2e/WorkersTestBase.java": ["sequences", "workers", "alerts"],
             "src/test/java/dev/quorate/testing/Yaml.java": ["release"],
             "src/test/java/dev/quorate/architecture/ArchitectureTest.java": [],

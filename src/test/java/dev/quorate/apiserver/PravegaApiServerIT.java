@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.kubernetes.Labels;
-import dev.quorate.scenario.PravegaEnsemble;
+import dev.quorate.scenario.membership.PravegaEnsemble;
 import dev.quorate.testing.Eventually;
 import java.time.Duration;
 import java.util.Map;

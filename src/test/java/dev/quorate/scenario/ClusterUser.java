@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.scenario.campaign.CampaignPlatform;
 import dev.quorate.testing.EnsembleObjects;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.PodAnnotation;
