@@ -16,7 +16,7 @@ def main(*patterns: str) -> list[str]:
 AREAS = {
     "membership, bootstrap, start.sh": (
         "simulation crash membership storage",
-        main("ensemble/plan/*", "ensemble/planner/*", "ensemble/execute/*", "ensemble/state/*")
+        main("ensemble/plan/*", "ensemble/planner/*", "ensemble/execute/*", "ensemble/state/*", "ensemble/retention/*")
         + ["src/main/resources/dev/quorate/desired/*"],
     ),
     "rolling restarts, settings, versions": (
@@ -71,7 +71,7 @@ AREAS = {
     "the CLI": ("cli", main("cli/*", "kubeconfig/*") + ["src/main/cli/*"]),
     "adoption, migration": (
         "migration",
-        main("cli/adopt/*", "ensemble/planner/adoption/*", "ensemble/planner/migration/*", "pravega/*")
+        main("cli/adopt/*", "ensemble/planner/adoption/*", "ensemble/planner/migration/*", "migration/*")
         + ["src/test/resources/sources/*"],
     ),
 }

@@ -70,7 +70,7 @@ class PartsTest(unittest.TestCase):
             option for step in RELEASE.steps for option in step.environment.options if option.startswith("-Dquorate.rows=")
         ]
         enums = "".join(
-            (ROOT / f"src/test/java/dev/quorate/e2e/{name}.java").read_text() for name in ("AlertFault", "PlannedOperation")
+            (ROOT / f"src/test/java/dev/quorate/e2e/failure/{name}.java").read_text() for name in ("AlertFault", "PlannedOperation")
         )
         self.assertLess(set(rows.partition("=")[2].split(",")), set(re.findall(r"^  ([A-Z_]+)[(,;]", enums, re.MULTILINE)))
 

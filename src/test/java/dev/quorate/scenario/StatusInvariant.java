@@ -8,8 +8,8 @@ import java.util.function.Predicate;
  * when a server dies, so each statement may be wrong until the operator has reconciled, but no
  * longer. The limit is counted in reconciliations, because their duration depends on the machine.
  */
-@SuppressWarnings("ImmutableEnumChecker") public // The predicates are stateless lambdas.
-enum StatusInvariant {
+@SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless lambdas.
+public enum StatusInvariant {
   QUORUM_NEEDS_A_LEADER(m -> !m.isConditionTrue("QuorumAvailable") || m.leader().isPresent()),
   A_LEADER_MAKES_QUORUM(m -> m.isConditionTrue("QuorumAvailable") || m.leader().isEmpty()),
   READY_NEEDS_EVERY_MEMBER(m -> !m.isConditionTrue("Ready") || m.allMembersServe()),

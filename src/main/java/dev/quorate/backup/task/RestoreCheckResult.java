@@ -1,5 +1,6 @@
 package dev.quorate.backup.task;
 
+import dev.quorate.model.job.JobResult;
 import java.time.Instant;
 
 /**
@@ -11,7 +12,8 @@ import java.time.Instant;
  *     advance; null if the ensemble has a log archive, or the check failed
  */
 public record RestoreCheckResult(
-    Instant dataTime, String message, boolean hasDamagedFiles, Long backupIntervalMinutes) {
+    Instant dataTime, String message, boolean hasDamagedFiles, Long backupIntervalMinutes)
+    implements JobResult {
   /** Creates the result of a check that has failed, or has found an archive and no damage. */
   public RestoreCheckResult(Instant dataTime, String message) {
     this(dataTime, message, false, null);

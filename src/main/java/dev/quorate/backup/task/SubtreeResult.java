@@ -2,6 +2,7 @@ package dev.quorate.backup.task;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.quorate.model.RequestExpiry;
+import dev.quorate.model.job.JobResult;
 import dev.quorate.model.job.TaskJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -26,7 +27,8 @@ public record SubtreeResult(
     int conflicts,
     List<String> conflictPaths,
     Instant dataTime,
-    String lastZxid) {
+    String lastZxid)
+    implements JobResult {
   /** Kubernetes truncates a longer termination message, which then has no readable result. */
   private static final int MAX_BYTES = 4096;
 

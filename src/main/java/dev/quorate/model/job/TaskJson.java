@@ -6,8 +6,6 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.quorate.backup.task.RestoreCheckResult;
-import dev.quorate.backup.task.SubtreeResult;
 
 /**
  * Converts the task of a backup or restore pod to and from JSON, so that it can be passed in an
@@ -29,7 +27,7 @@ public final class TaskJson {
    * locale, except in a result: a termination message is always UTF-8, and holds only 4096 bytes.
    */
   public static String write(Record task) {
-    boolean isResult = task instanceof SubtreeResult || task instanceof RestoreCheckResult;
+    boolean isResult = task instanceof JobResult;
     var writer =
         isResult ? MAPPER.writer() : MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
     try {

@@ -1,8 +1,6 @@
 /**
- * The parameters that the operator passes to backup and restore pods. Start with {@link BackupTask}
- * and {@link RestoreTask}. {@link TaskJson} serializes them, so the names of the record components
- * are JSON keys.
+ * What a restore of the whole ensemble shares with the backup controllers: the storage, and the
+ * parameters of a restore pod. Start with {@link RestoreTask}. {@link TaskJson} serializes tasks,
+ * so the names of the record components are JSON keys.
  */
 package dev.quorate.model.job;
-
-import dev.quorate.backup.task.BackupTask;

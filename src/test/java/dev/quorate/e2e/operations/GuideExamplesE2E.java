@@ -51,7 +51,8 @@ class GuideExamplesE2E extends WorkersTestBase {
   @Test
   @Order(0)
   void everyGuideHasATest() throws Exception {
-    var source = Files.readString(Path.of("src/test/java/dev/quorate/e2e/GuideExamplesE2E.java"));
+    var source =
+        Files.readString(Path.of("src/test/java/dev/quorate/e2e/operations/GuideExamplesE2E.java"));
     try (var pages = Files.list(GuideReader.GUIDES)) {
       assertThat(pages.map(page -> page.getFileName().toString().replace(".md", "")))
           .filteredOn(guide -> !guide.equals("README") && !NEED_OTHER_OPERATORS.contains(guide))

@@ -11,7 +11,6 @@ import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.scenario.DebugLog;
 import dev.quorate.scenario.EnsembleTestBase;
 import dev.quorate.scenario.SecretLeakScanner;
-import dev.quorate.scenario.access.KerberosIT;
 import dev.quorate.scenario.login.SaslScenario;
 import dev.quorate.testing.SaslClientConfig;
 import java.nio.file.Files;
@@ -35,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that {@code kubectl zk log-level zk DEBUG} logs no credentials, and nothing that the
- * operator takes for a problem. {@link KerberosIT} covers Kerberos.
+ * operator takes for a problem. {@code KerberosIT} covers Kerberos.
  */
 @Tag("versions")
 class DebugLogIT extends EnsembleTestBase {

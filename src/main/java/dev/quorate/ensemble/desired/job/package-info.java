@@ -1,5 +1,5 @@
 /**
- * Builds the pods that run the backup program: to take, check or restore a backup, or to archive
- * the transaction log. {@code JobPod} builds what they all have in common.
+ * Builds the pod that tries a restore before the ensemble stops. {@link JobPod} builds what it has
+ * in common with the pods of the backup controllers.
  */
 package dev.quorate.ensemble.desired.job;

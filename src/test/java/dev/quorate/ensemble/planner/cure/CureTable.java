@@ -62,7 +62,7 @@ final class CureTable {
           tested(
               "ConnectionLimit",
               "spec.config.maxCnxns",
-              "scenario.ConnectionLimitIT#higherLimitReachesAFullLeader"),
+              "scenario.restart.ConnectionLimitIT#higherLimitReachesAFullLeader"),
           cure("ConnectionLimit", "{config: {snapCount: 5000}}", ofAll(FULL))
               .from("{config: {maxCnxns: 1000}}")
               .then(STOP_AND_START),
@@ -98,7 +98,7 @@ final class CureTable {
           tested(
               "KilledForMemory",
               "spec.pod.resources",
-              "scenario.OutOfMemoryIT#moreMemoryBringsBackEveryAcknowledgedWrite"),
+              "scenario.failure.OutOfMemoryIT#moreMemoryBringsBackEveryAcknowledgedWrite"),
           cure("LeaderFlapping", "{config: {syncLimit: 10}}", ofAll(SERVING), ofAll(ELECTING)),
           cure(
               "LongPauses",
@@ -121,7 +121,7 @@ final class CureTable {
           tested(
               "NoQuorum",
               "spec.config.maxClientCnxns",
-              "scenario.FullVoterIT#higherMaxClientCnxnsIsRolledOutWhileClientsShareTheAddressOfTheOperator"),
+              "scenario.storage.FullVoterIT#higherMaxClientCnxnsIsRolledOutWhileClientsShareTheAddressOfTheOperator"),
           cure("OversizeData", LARGER_RECORDS, ofAll(SERVING)),
           cure(
                   "PeerUnreachable",
@@ -145,7 +145,7 @@ final class CureTable {
           tested(
               "QuotaNearlyUsed",
               "spec.quota",
-              "scenario.UsersIT#quotaIsEnforcedAndClientsCannotChangeIt"),
+              "scenario.access.UsersIT#quotaIsEnforcedAndClientsCannotChangeIt"),
           notApplicable(
               "QuotaNearlyUsed", "spec.config", "the field only tells whether writes fail"),
           cure("ReadOnlyMember", "{config: {readonlymode.enabled: null}}", ofAll(SERVING))
@@ -160,7 +160,7 @@ final class CureTable {
           tested(
               "RecordTooLarge",
               "spec.config.jute.maxbuffer",
-              "scenario.LargeRecordsIT#outageAtZooKeeperDefaultLimitIsDiagnosedAndAdviceFixesIt"),
+              "scenario.diagnosis.LargeRecordsIT#outageAtZooKeeperDefaultLimitIsDiagnosedAndAdviceFixesIt"),
           cure("RequestQueue", OBSERVERS, ofAll(OVERLOADED)).then(startsWith("make 2 pods")),
           cure("RevocationPending", "{paused: false}", ofAll(SERVING))
               .from("{paused: true}")
@@ -256,7 +256,7 @@ final class CureTable {
           tested(
               "stuck-changes",
               "spec.stopped",
-              "scenario.ConnectionLimitIT#stopAndStartAppliesAChangeThatFullMembersBlock"),
+              "scenario.restart.ConnectionLimitIT#stopAndStartAppliesAChangeThatFullMembersBlock"),
           notApplicable(
               "stuck-changes",
               "spec.rollout.progressDeadlineSeconds",

@@ -1,0 +1,2 @@
+/** Backups, restores and disaster recovery. */
+package dev.quorate.e2e.backup;

@@ -1,0 +1,2 @@
+/** TLS, SASL, users and network isolation. */
+package dev.quorate.e2e.security;

@@ -1,0 +1,2 @@
+/** Users, znodes, SASL and the superuser. */
+package dev.quorate.scenario.access;

@@ -1,0 +1,2 @@
+/** Backups, the log archive and restores. */
+package dev.quorate.scenario.backup;

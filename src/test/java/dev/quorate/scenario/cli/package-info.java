@@ -1,0 +1,2 @@
+/** The CLI against a running ensemble. */
+package dev.quorate.scenario.cli;

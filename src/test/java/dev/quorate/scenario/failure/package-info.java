@@ -1,0 +1,2 @@
+/** Failures of members and of the operator. */
+package dev.quorate.scenario.failure;

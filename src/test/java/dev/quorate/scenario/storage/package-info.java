@@ -1,0 +1,2 @@
+/** Full, wiped, retained and expanded volumes. */
+package dev.quorate.scenario.storage;

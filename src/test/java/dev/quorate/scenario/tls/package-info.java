@@ -1,0 +1,2 @@
+/** TLS stages, certificates and CAs. */
+package dev.quorate.scenario.tls;
