@@ -172,8 +172,8 @@ LOCAL_PARTS = [
         [
             # The sidecar is injected without a webhook server, which needs a feature of Kubernetes 1.34.
             kubernetes_tests("1.30", KUBERNETES_TESTS, without=("FieldOwnershipApiServerIT#injectedSidecarIsLeftAlone",)),
-            kubernetes_tests("1.37", KUBERNETES_TESTS),
-            kubernetes_tests("1.37", HELM_TESTS, HELM_4),
+            kubernetes_tests("1.38", KUBERNETES_TESTS),
+            kubernetes_tests("1.38", HELM_TESTS, HELM_4),
         ],
     ),
     Part(
