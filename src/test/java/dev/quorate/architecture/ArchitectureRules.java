@@ -182,7 +182,7 @@ final class ArchitectureRules {
         .and(not(name(BASE + ".cli.cluster.AnnotationWriter")))
         .and(not(name(BASE + ".cli.command.backup.FileRestore")))
         .and(not(name(BASE + ".cli.command.backup.SubtreeRequest")))
-        .and(not(name(BASE + ".cli.migrate.StorageVersionMigrator")))
+        .and(not(name(BASE + ".cli.storageversion.StorageVersionMigrator")))
         .and(not(name(BASE + ".cli.adopt.SourceNameRedirector")))
         .should()
         .callMethodWhere(

@@ -50,6 +50,8 @@ class ReleasedTest {
     assertThat(release.stored()).isNotEmpty();
     for (ObjectNode stored : release.stored()) {
       var type = Class.forName("dev.quorate.api." + stored.path("kind").asText());
+      // The API server returns a stored object in the version that the client requests.
+      stored.put("apiVersion", "zookeeper.quorate.dev/v1beta1");
       var again = JSON.convertValue(JSON.unmarshal(stored.toString(), type), JsonNode.class);
 
       assertThat(values(again)).containsAllEntriesOf(values(stored));

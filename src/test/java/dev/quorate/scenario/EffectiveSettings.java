@@ -3,7 +3,7 @@ package dev.quorate.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.local.LocalCluster;
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.testing.MemberModes;
 import dev.quorate.testing.ServerJvm;
 import dev.quorate.zookeeper.fourletter.FourLetterCommand;

@@ -1,6 +1,6 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.zookeeper.fourletter.AdminServerClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.model.quorum.ServerLine;
 import dev.quorate.model.quorum.ServerPort;
 import dev.quorate.model.quorum.Topology;
 import dev.quorate.model.quorum.Topology.Security;
-import dev.quorate.model.spec.AdminServerAddress;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.model.spec.NetworkAccess;
 import io.fabric8.kubernetes.api.model.IntOrString;

@@ -2,10 +2,10 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.RepairMark;
+import dev.quorate.model.kubernetes.DataLayout;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.model.quorum.AccessRulesStage;
 import dev.quorate.model.quorum.MemberId;
-import dev.quorate.model.spec.DataLayout;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Arrays;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.quorate.model.kubernetes.FieldSets;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.model.kubernetes.RestartMarkers;
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.FieldsV1;

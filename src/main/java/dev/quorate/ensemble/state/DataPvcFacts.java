@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.kubernetes.DataLayout;
 import dev.quorate.model.quorum.MemberId;
-import dev.quorate.model.spec.DataLayout;
 import java.util.Optional;
 import java.util.SortedSet;
 

@@ -5,7 +5,6 @@ import dev.quorate.model.quorum.ClientTls;
 import dev.quorate.model.quorum.Role;
 import dev.quorate.model.quorum.TlsStage;
 import dev.quorate.model.spec.CommonMetadata;
-import dev.quorate.model.spec.DataLayout;
 import dev.quorate.model.spec.PvcSettings;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.model.quorum.AuthStage;
 import dev.quorate.model.quorum.PodDnsMode;
 import dev.quorate.model.quorum.Topology;
 import dev.quorate.model.quorum.Topology.Security;
-import dev.quorate.model.spec.AdminServerAddress;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.testing.MemberVolume;
 import dev.quorate.testing.ScriptedEnsemble;
 import dev.quorate.testing.StaticZooCfg;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.kubernetes.Labels;
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

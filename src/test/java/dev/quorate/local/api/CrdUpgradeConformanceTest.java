@@ -40,7 +40,7 @@ class CrdUpgradeConformanceTest {
     ObjectNode previous = current.deepCopy();
     ObjectNode stringMap = Json.newObject().put("type", "object");
     stringMap.putObject("additionalProperties").put("type", "string").put("maxLength", 1024);
-    ((ObjectNode) previous.at("/spec/versions/1/schema/openAPIV3Schema/properties/spec/properties"))
+    ((ObjectNode) previous.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties"))
         .set("config", stringMap);
     applyCrd(previous);
     Eventually.passes(() -> applyConfig("{tickTime: \"3000\", cnxTimeout: \"200\"}", 201));
@@ -60,7 +60,7 @@ class CrdUpgradeConformanceTest {
     ObjectNode previous = current.deepCopy();
     ((ObjectNode)
             previous.at(
-                "/spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/pod/properties/template"))
+                "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/pod/properties/template"))
         .set(
             "properties",
             Json.parseYaml(
@@ -84,7 +84,7 @@ class CrdUpgradeConformanceTest {
     ObjectNode previous = current.deepCopy();
     previous
         .withObject(
-            "/spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/networkPolicy")
+            "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/networkPolicy")
         .remove("x-kubernetes-validations");
     applyCrd(previous);
     Eventually.passes(() -> applyFields("stored", "", EMPTY_POLICY, 201));

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.ensemble.desired.object.PropertiesText;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.model.quorum.ServerPort;
 import dev.quorate.model.quorum.Topology.Security;
-import dev.quorate.model.spec.AdminServerAddress;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.model.spec.RecordLimit;
 import dev.quorate.model.spec.StorageSettings;

@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.object.PodParts;
+import dev.quorate.model.quorum.AdminServerAddress;
 import dev.quorate.model.quorum.ServerPort;
 import dev.quorate.model.quorum.Topology;
-import dev.quorate.model.spec.AdminServerAddress;
 import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;

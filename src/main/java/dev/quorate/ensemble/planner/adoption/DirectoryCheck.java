@@ -1,9 +1,9 @@
 package dev.quorate.ensemble.planner.adoption;
 
 import dev.quorate.ensemble.state.SourceDirectories;
+import dev.quorate.model.kubernetes.DataLayout;
 import dev.quorate.model.kubernetes.MemberMount;
 import dev.quorate.model.kubernetes.VolumePath;
-import dev.quorate.model.spec.DataLayout;
 import java.util.Optional;
 
 /**

@@ -4,7 +4,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.spec.AdminServerAddress;
+import dev.quorate.model.quorum.AdminServerAddress;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
-package dev.quorate.model.spec;
+package dev.quorate.model.quorum;
 
 import dev.quorate.model.kubernetes.ResourceKeys;
-import dev.quorate.model.quorum.Topology;
 import dev.quorate.model.quorum.Topology.Security;
+import dev.quorate.model.spec.Ensemble;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Optional;

@@ -1,6 +1,9 @@
-package dev.quorate.model.spec;
+package dev.quorate.model.kubernetes;
 
-import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.model.spec.Adoption;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.model.spec.EnsembleOrigin;
+import dev.quorate.model.spec.StorageSettings;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
