@@ -14,7 +14,8 @@ import java.util.Map;
 public final class BackgroundPrograms implements AutoCloseable {
   private final Map<String, Process> processes = new LinkedHashMap<>();
 
-  public void start(String name, Map<String, String> environment, String... command) throws IOException {
+  public void start(String name, Map<String, String> environment, String... command)
+      throws IOException {
     var program =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log(name).toFile());
     program.environment().putAll(environment);
@@ -37,8 +38,8 @@ public final class BackgroundPrograms implements AutoCloseable {
    * Returns a kubeconfig for a new ServiceAccount with all permissions. Deletion protection knows
    * the GitOps controllers by the names of their accounts.
    */
-  public static Path kubeconfigFor(RealCluster cluster, String namespace, String account, Path folder)
-      throws IOException {
+  public static Path kubeconfigFor(
+      RealCluster cluster, String namespace, String account, Path folder) throws IOException {
     cluster.kubectlIn(namespace, "create", "serviceaccount", account);
     cluster.kubectl("delete", "clusterrolebinding", account, "--ignore-not-found");
     cluster.kubectl(

@@ -91,7 +91,8 @@ public abstract class EnsembleTestBase {
   }
 
   @AfterAll
-  protected final void assertNoAcknowledgedWriteOrSessionLost(TestReporter reporter) throws Exception {
+  protected final void assertNoAcknowledgedWriteOrSessionLost(TestReporter reporter)
+      throws Exception {
     if (load != null) {
       try (var finishedLoad = load) {
         load = null;

@@ -153,7 +153,8 @@ public final class MemberFaultInjector {
    *
    * @return the link, which must be closed after calling {@link #resumeDns} for the other member
    */
-  public SlowLink replaceBehindSlowLink(String pod, String other, Duration delay) throws IOException {
+  public SlowLink replaceBehindSlowLink(String pod, String other, Duration delay)
+      throws IOException {
     var link = slowLink(other, delay);
     deletePod(pod);
     return link;

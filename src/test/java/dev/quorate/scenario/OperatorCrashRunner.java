@@ -46,7 +46,8 @@ public final class OperatorCrashRunner {
    * @param maxCrashes the maximum number of crashes
    * @return the crashes that happened
    */
-  public List<CrashTrigger> crashUntilSteadyState(int maxCrashes, Supplier<CrashTrigger> nextCrash) {
+  public List<CrashTrigger> crashUntilSteadyState(
+      int maxCrashes, Supplier<CrashTrigger> nextCrash) {
     List<CrashTrigger> crashes = new ArrayList<>();
     try {
       while (crashes.size() < maxCrashes) {

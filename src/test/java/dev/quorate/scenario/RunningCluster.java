@@ -29,7 +29,8 @@ public final class RunningCluster implements AutoCloseable {
    * An operator setting that runs the diagnosis every second, so that problems are reported within
    * seconds.
    */
-  public static final Map<String, String> FAST_DIAGNOSIS = Map.of("QUORATE_DIAGNOSIS_INTERVAL", "1s");
+  public static final Map<String, String> FAST_DIAGNOSIS =
+      Map.of("QUORATE_DIAGNOSIS_INTERVAL", "1s");
 
   private final LocalCluster local;
   private final Path work;

@@ -56,7 +56,8 @@ public final class SaslApplication {
   }
 
   /** Also creates the principal, and gives the application its keytab and krb5.conf. */
-  public static SaslApplication create(RunningCluster cluster, String name, String principal, Kdc kdc)
+  public static SaslApplication create(
+      RunningCluster cluster, String name, String principal, Kdc kdc)
       throws IOException, InterruptedException {
     var application = create(cluster, name, principal);
     Files.copy(kdc.addPrincipal(principal), application.folder.resolve("keytab"));

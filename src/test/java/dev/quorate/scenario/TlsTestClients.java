@@ -49,7 +49,8 @@ public final class TlsTestClients {
   }
 
   /** Like {@link #write(RunningCluster, String)}, with the given certificate. */
-  public static Optional<String> write(RunningCluster cluster, String pod, ClientCertificate certificate) {
+  public static Optional<String> write(
+      RunningCluster cluster, String pod, ClientCertificate certificate) {
     var login = new Login.Anonymous(Optional.of(certificate));
     return write(cluster, pod, ServerLine.TLS_CLIENT_PORT, login);
   }
@@ -67,8 +68,8 @@ public final class TlsTestClients {
    * @param secret the Secret that contains the certificate
    * @param key the key of the certificate in that Secret
    */
-  public static boolean isAcceptedAsPeer(RunningCluster cluster, String pod, String secret, String key)
-      throws Exception {
+  public static boolean isAcceptedAsPeer(
+      RunningCluster cluster, String pod, String secret, String key) throws Exception {
     var data =
         cluster.local().client().secrets().inNamespace("default").withName(secret).get().getData();
     var config = new ZKConfig();
@@ -104,7 +105,8 @@ public final class TlsTestClients {
   /**
    * Returns the subject alternative names of the certificate that a member presents on the port.
    */
-  public static String presentedNames(RunningCluster cluster, String pod, int port) throws Exception {
+  public static String presentedNames(RunningCluster cluster, String pod, int port)
+      throws Exception {
     var address = cluster.liveMembers("zk").addresses().get(pod);
     var seen = new AtomicReference<String>("");
     var context = SSLContext.getInstance("TLS");
@@ -118,8 +120,8 @@ public final class TlsTestClients {
   }
 
   /** Scrapes a member's metrics as the shipped monitors do. Returns empty if that fails. */
-  public static Optional<String> scrapeMetrics(RunningCluster cluster, String pod, boolean encrypted)
-      throws Exception {
+  public static Optional<String> scrapeMetrics(
+      RunningCluster cluster, String pod, boolean encrypted) throws Exception {
     var name = pod + ".zk-members.default.svc";
     var address = cluster.liveMembers("zk").addresses().get(pod);
     try (var plain = new Socket(address, ServerPort.METRICS);

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param endpoint the URL of an S3-compatible service; empty for AWS
  * @param pathStyle whether the bucket name is in the URL path instead of the host name
  * @param secretDir the directory of the mounted Secret with the {@link
- *     dev.quorate.model.job.S3SecretKey} entries; empty if the pod's service account has an IAM role
+ *     dev.quorate.model.job.S3SecretKey} entries; empty if the pod's service account has an IAM
+ *     role
  * @param kmsKeyId the key for server-side encryption; empty for the bucket's default
  */
 public record S3Bucket(

@@ -47,7 +47,8 @@ public final class RetentionStep {
     }
   }
 
-  public RetentionStep(ZookeeperCluster cluster, ResourceNames names, Context<ZookeeperCluster> context) {
+  public RetentionStep(
+      ZookeeperCluster cluster, ResourceNames names, Context<ZookeeperCluster> context) {
     this.cluster = cluster;
     this.names = names;
     this.context = context;

@@ -71,7 +71,8 @@ public record ObservedState(
   public ObservedState withoutVolatileFields() {
     SortedMap<MemberId, ObservedMember> stableMembers = new TreeMap<>();
     members.forEach((id, member) -> stableMembers.put(id, member.withoutVolatileFields()));
-    return copyWith(Instant.EPOCH, stableMembers, quorum, source.withoutVolatileFields(), auth, recorded);
+    return copyWith(
+        Instant.EPOCH, stableMembers, quorum, source.withoutVolatileFields(), auth, recorded);
   }
 
   /**

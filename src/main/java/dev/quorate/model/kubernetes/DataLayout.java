@@ -3,7 +3,6 @@ package dev.quorate.model.kubernetes;
 import dev.quorate.model.spec.Adoption;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.model.spec.EnsembleOrigin;
-import dev.quorate.model.spec.StorageSettings;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -30,7 +30,8 @@ public final class NewHistoryProgress {
   /**
    * Returns the requested history if its preconditions hold, so that members are stopped for it.
    */
-  public static Optional<NewHistoryRequest> findReadyToStart(Ensemble ensemble, ObservedState state) {
+  public static Optional<NewHistoryRequest> findReadyToStart(
+      Ensemble ensemble, ObservedState state) {
     return findRequested(ensemble, state)
         .filter(request ->
             request
