@@ -367,6 +367,7 @@ record SubtreeSynchronizer(
         new WalkTarget(
             tree, users(state, tree), () -> state.competitors().findNeighbors(state.ensemble()));
     return scheduler.scheduleIfDue(
+        state.cluster(),
         state.id(),
         target,
         newGate(state, tree).isClosed(),

@@ -65,6 +65,10 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     return "127.0.0.1:" + connections.getLocalPort();
   }
 
+  public int connectionCount() {
+    return connections.getNumAliveConnections();
+  }
+
   /** Returns a superuser session, created in the same way as the operator's sessions. */
   public TreeSession superuserSession() {
     return new CuratorZooKeeperAdmin(new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT))

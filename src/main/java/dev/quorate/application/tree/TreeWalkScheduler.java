@@ -41,8 +41,8 @@ public final class TreeWalkScheduler implements AutoCloseable {
   private final Map<ResourceID, TreeWalkResult> results = new ConcurrentHashMap<>();
   private final Map<ResourceID, Instant> firstWalks = new ConcurrentHashMap<>();
   private final Map<ResourceID, Failure> failures = new ConcurrentHashMap<>();
-  private final Map<ResourceID, NewZnodeAclUpdater> updaters = new ConcurrentHashMap<>();
   private final Map<ResourceID, Future<?>> walks = new ConcurrentHashMap<>();
+  private final Map<ResourceID, NewZnodeAclUpdater> updatersByCluster = new ConcurrentHashMap<>();
 
   /** Subtrees whose data was replaced after their latest walk started. */
   private final Set<ResourceID> invalidated = ConcurrentHashMap.newKeySet();
@@ -110,7 +110,11 @@ public final class TreeWalkScheduler implements AutoCloseable {
    * @param isGated whether the members keep others out of new znodes
    */
   public WalkStatus scheduleIfDue(
-      ResourceID znode, WalkTarget target, boolean isGated, Supplier<TreeSession> sessionFactory) {
+      ResourceID cluster,
+      ResourceID znode,
+      WalkTarget target,
+      boolean isGated,
+      Supplier<TreeSession> sessionFactory) {
     var tree = target.tree();
     var userIdentities = target.userIdentities();
     var last =
@@ -121,7 +125,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
         last.filter(result -> result.isCurrentFor(tree, userIdentities)).isPresent();
     if (last.filter(TreeWalkResult::hasMixedLogins).isPresent()
         || tree.hasRotationInProgress(userIdentities)) {
-      watchNewZnodes(znode, target, sessionFactory);
+      watchNewZnodes(cluster, znode, target, sessionFactory);
     } else {
       stopWatching(znode);
     }
@@ -139,7 +143,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
         results.computeIfPresent(znode, (_, result) -> result.markIncomplete());
       }
       var walk =
-          new FutureTask<Void>(() -> walk(znode, target, sessionFactory), null) {
+          new FutureTask<Void>(() -> walk(cluster, znode, target, sessionFactory), null) {
             @Override
             protected void done() {
               onFinished.accept(znode);
@@ -159,24 +163,46 @@ public final class TreeWalkScheduler implements AutoCloseable {
   }
 
   private void watchNewZnodes(
-      ResourceID znode, WalkTarget target, Supplier<TreeSession> sessionFactory) {
-    updaters
-        .compute(
-            znode,
-            (_, updater) ->
-                updater == null || updater.isStopped()
-                    ? NewZnodeAclUpdater.start(target, sessionFactory)
-                    : updater)
-        .setDesired(target);
+      ResourceID cluster,
+      ResourceID znode,
+      WalkTarget target,
+      Supplier<TreeSession> sessionFactory) {
+    updatersByCluster.compute(
+        cluster,
+        (_, known) -> {
+          var updater =
+              known == null
+                  ? NewZnodeAclUpdater.start(sessionFactory)
+                  : known.orSuccessor(sessionFactory);
+          updater.watch(znode, target);
+          return updater;
+        });
   }
 
+  /** Closes a session with its last watch. */
   private void stopWatching(ResourceID znode) {
-    Optional.ofNullable(updaters.remove(znode)).ifPresent(NewZnodeAclUpdater::close);
+    for (var cluster : updatersByCluster.keySet()) {
+      updatersByCluster.computeIfPresent(
+          cluster,
+          (_, updater) -> {
+            updater.unwatch(znode);
+            if (!updater.isUnused()) {
+              return updater;
+            }
+            updater.close();
+            return null;
+          });
+    }
   }
 
-  private void walk(ResourceID znode, WalkTarget target, Supplier<TreeSession> sessionFactory) {
+  private void walk(
+      ResourceID cluster,
+      ResourceID znode,
+      WalkTarget target,
+      Supplier<TreeSession> sessionFactory) {
     var tree = target.tree();
-    Optional.ofNullable(updaters.get(znode)).ifPresent(NewZnodeAclUpdater::awaitWatch);
+    Optional.ofNullable(updatersByCluster.get(cluster))
+        .ifPresent(updater -> updater.awaitWatch(znode));
     try (var session = sessionFactory.get()) {
       results.put(znode, TreeWalk.run(session, target, clock));
       failures.remove(znode);
@@ -230,7 +256,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
 
   @Override
   public void close() {
-    updaters.keySet().forEach(this::stopWatching);
+    updatersByCluster.values().forEach(NewZnodeAclUpdater::close);
     executor.shutdownNow();
   }
 }

@@ -114,6 +114,14 @@ public final class TreeSession implements AutoCloseable {
     });
   }
 
+  /** Ends the watch of {@link #watchCreations}, also on the server. */
+  public void removeWatch(String path) throws RequestFailedException {
+    connection.call(() -> {
+      connection.zooKeeper().removeAllWatches(path, Watcher.WatcherType.Any, false);
+      return path;
+    });
+  }
+
   /** Returns the names of a znode's children; empty if the znode does not exist. */
   public List<String> children(String path) throws RequestFailedException {
     return connection.call(() -> {

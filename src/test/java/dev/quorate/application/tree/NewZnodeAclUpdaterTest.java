@@ -6,6 +6,7 @@ import dev.quorate.testing.EmbeddedZooKeeper;
 import dev.quorate.testing.Eventually;
 import dev.quorate.zookeeper.znode.AclEntry;
 import dev.quorate.zookeeper.znode.Permission;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,16 +36,20 @@ class NewZnodeAclUpdaterTest {
     return UserIdentity.passwordLogin(OWNER, password);
   }
 
-  private static List<String> logins(String... passwords) {
+  static List<String> logins(String... passwords) {
     return List.of(passwords).stream().map(NewZnodeAclUpdaterTest::login).toList();
   }
 
   /** The resource for {@code /orders/others} was created after the subtree had been resolved. */
   static WalkTarget target() {
+    return target(TREE);
+  }
+
+  static WalkTarget target(String root) {
     var subtreeOwnership = SubtreeOwnership.of(OWNER);
     var tree =
         new DesiredSubtree(
-            TREE,
+            root,
             subtreeOwnership,
             AclPolicy.preserving(subtreeOwnership, AclPolicy.OtherUsers.KEPT, false, Instant.EPOCH),
             new DesiredQuota.None(),
@@ -65,8 +70,10 @@ class NewZnodeAclUpdaterTest {
       var client = server.newClient();
       client.addAuthInfo("digest", (OWNER + ":old").getBytes(StandardCharsets.UTF_8));
       session.create(TREE, List.of(AclEntry.forAnyone(Permission.ALL)), "");
-      try (var updater = NewZnodeAclUpdater.start(target(), server::superuserSession)) {
-        updater.awaitWatch();
+      try (var updater = NewZnodeAclUpdater.start(server::superuserSession)) {
+        var znode = new ResourceID("orders", "shop");
+        updater.watch(znode, target());
+        updater.awaitWatch(znode);
         for (var path : List.of("/others", "/others/one", "/one", "/one/below")) {
           client.create(
               TREE + path, new byte[0], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
