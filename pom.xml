@@ -22,7 +22,9 @@
     <!-- run time -->
     <jackson.version>2.23.1</jackson.version>
     <!-- This release of the Java Operator SDK is built for Fabric8 7. -->
-    <fabric8.version>7.9.0</fabric8.version>
+    <fabric8.version>7.9.1</fabric8.version>
+    <!-- The CRD generator and the mock server. -->
+    <fabric8-tools.version>7.9.0</fabric8-tools.version>
     <josdk.version>5.5.0</josdk.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -134,12 +136,22 @@
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>generator-annotations</artifactId>
-        <version>${fabric8.version}</version>
+        <version>${fabric8-tools.version}</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>crd-generator-api-v2</artifactId>
-        <version>${fabric8.version}</version>
+        <version>${fabric8-tools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-server-mock</artifactId>
+        <version>${fabric8-tools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>mockwebserver</artifactId>
+        <version>${fabric8-tools.version}</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>

@@ -5,8 +5,8 @@ import java.lang.reflect.Proxy;
 import java.net.http.HttpClient;
 
 /**
- * Creates HTTP clients that ping the API server on their watch connections. Neither Fabric8 nor the
- * JDK does this, and without pings a watch whose server has silently disappeared looks like a watch
+ * Creates HTTP clients that ping the API server on their watch connections. Fabric8's own pings
+ * ignore the response, so a watch whose server has silently disappeared would look like a watch
  * without changes.
  */
 public final class PingingClientFactory extends JdkHttpClientFactory {
