@@ -275,7 +275,7 @@ RELEASE = Part(
         # the omitted one needs 2f3ffc8a.
         replace(
             upgrades("--oldest-and-newest", "a7a6ac8b"),
-            without=("UpgradeE2E#scaleUpFinishesAfterARollbackAndAfterAnUpgrade",),
+            without=("UpgradeE2E#scaleUpFinishesAfterAnUpgrade",),
         ),
         # 18 minutes
         Step(

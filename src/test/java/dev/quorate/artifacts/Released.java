@@ -40,9 +40,14 @@ record Released(String name) {
     return items.valueStream().map(ObjectNode.class::cast).toList();
   }
 
+  /** The data of a build before 13c0a85f must open, but a rollback to it is not supported. */
+  boolean isPreRelease() {
+    return !Files.exists(file("examples.yaml"));
+  }
+
   /** Returns the example resources from that release's manual. Pre-release builds have none. */
   List<ObjectNode> examples() throws IOException {
-    if (!Files.exists(file("examples.yaml"))) {
+    if (isPreRelease()) {
       return List.of();
     }
     try (var documents =

@@ -38,9 +38,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Upgrades from each previous release to the current code and rolls back, with each installation
- * method and with the resources that the release stored. No pods run here; {@code UpgradeE2E}
- * checks the members.
+ * Upgrades from each earlier build to the current code, and rolls back to each release, with each
+ * installation method and with the resources that the release stored. No pods run here; {@code
+ * UpgradeE2E} checks the members.
  */
 @Tag("apiserver")
 class ReleasedApiServerIT {
@@ -142,8 +142,7 @@ class ReleasedApiServerIT {
     applyLabel("v1beta1", "people");
 
     assertThat(migrate().exitCode()).isZero();
-    if (!release.manifests().contains("name: v1beta1")) {
-      // The API server rejects a CRD that lacks a stored version.
+    if (release.isPreRelease()) {
       return;
     }
     if (method == InstallMethod.HELM) {

@@ -361,24 +361,12 @@ class UpgradeE2E {
 
   /** The release of commit 2f3ffc8a creates one pod at a time, and does not know the join queue. */
   @Test
-  void scaleUpFinishesAfterARollbackAndAfterAnUpgrade(TestReporter reporter) throws Exception {
-    var earlier = manifestOf("2f3ffc8a");
-    try (var env = TestEnvironment.withOperatorFrom(CURRENT_MANIFEST, NAMESPACE)) {
+  void scaleUpFinishesAfterAnUpgrade(TestReporter reporter) throws Exception {
+    try (var env = TestEnvironment.withOperatorFrom(manifestOf("2f3ffc8a"), NAMESPACE)) {
       var zk = env.zk();
-      zk.apply(
-          TestEnvironment.threeMemberManifest()
-              .replace("\nspec:\n", "\nspec:\n  memberTls: false\n"));
+      zk.apply(TestEnvironment.threeMemberManifest());
       zk.awaitReady();
       try (var load = ClientLoad.start(zk::addresses)) {
-        pauseScaleUpWithPods(env, 5);
-        env.operator().upgrade(earlier);
-        assertThat(env.cluster().kubectlIn(NAMESPACE, "get", "pod", "zk-4")).contains("Init:0/1");
-        var start = Instant.now();
-        assertResumesWithoutRestarts(zk);
-        reporter.publishEntry("scale-up after the rollback", load.formatTimings(start));
-
-        zk.patchSpec("{\"replicas\":3}");
-        zk.awaitReady();
         pauseScaleUpWithPods(env, 4);
         env.operator().upgrade(CURRENT_MANIFEST);
         zk.patchSpec("{\"memberTls\":false}");
