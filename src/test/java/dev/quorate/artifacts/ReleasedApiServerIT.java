@@ -162,13 +162,16 @@ class ReleasedApiServerIT {
     Eventually.passes(() -> read("/apis/%s/v1alpha1/zookeeperclusters".formatted(GROUP)));
     helm.succeed(
         "install", "zk", release.chart("zookeeper-cluster"), "--set", "spec.version=3.9.5");
-    var before = kubectl.runOrFail("", "get", "zkc/zk", "-o", "jsonpath={.metadata.uid} {.spec}");
+    // kubectl's discovery cache may name a version that this release does not serve.
+    var path = "/apis/%s/v1alpha1/namespaces/default/zookeeperclusters/zk".formatted(GROUP);
+    var before = read(path);
 
     helm.succeed("upgrade", "quorate", CHART, "-n", SYSTEM, "--reset-then-reuse-values");
     helm.succeed("upgrade", "zk", "helm/zookeeper-cluster", "--reset-then-reuse-values");
 
-    assertThat(kubectl.runOrFail("", "get", "zkc/zk", "-o", "jsonpath={.metadata.uid} {.spec}"))
-        .isEqualTo(before);
+    var after = read(path);
+    assertThat(after.at("/metadata/uid")).isEqualTo(before.at("/metadata/uid"));
+    assertThat(after.path("spec")).isEqualTo(before.path("spec"));
   }
 
   @Test

@@ -26,9 +26,8 @@ class ApiVersionUpgradeE2E {
   private static final Path RELEASED = Path.of("src/test/resources/released/13c0a85f");
   private static final String VALUES =
       """
-      --set-json={"spec": {"replicas": 1, "version": "3.9.7", "jvm": {"heap": "96Mi"}, \
-      "storage": {"data": {"size": "1Gi"}, "retention": {"whenDeleted": "Delete"}}}, \
-      "users": {"shop": {"type": "Password"}}, "znodes": {"shop": {"owner": "shop"}}}\
+      --set=spec.replicas=1,spec.version=3.9.7,spec.jvm.heap=96Mi,spec.storage.data.size=1Gi,\
+      spec.storage.retention.whenDeleted=Delete,users.shop.type=Password,znodes.shop.owner=shop\
       """;
 
   @Test
