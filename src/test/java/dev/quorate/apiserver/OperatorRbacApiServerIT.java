@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.apiserver.AuditLog.Request;
 import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import java.util.List;
@@ -20,7 +21,10 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("apiserver")
 class OperatorRbacApiServerIT {
-  private static final Set<String> PVCS = Set.of("data-zk-0", "data-zk-observer-0");
+  /** The records of the users are retained with the PVCs. */
+  private static final Set<String> RETAINED =
+      Set.of("data-zk-0", "data-zk-observer-0", "zk-issued-users", "zk-revoked-users");
+
   private static final String MISSING_IMAGE = "docker.io/library/zookeeper:3.9.5-missing";
 
   /**
@@ -124,7 +128,7 @@ class OperatorRbacApiServerIT {
     zk.await("none", () -> isUsed(zk, "delete networking.k8s.io/networkpolicies"));
     zk.resource().delete();
     // Objects that a last reconciliation writes during the deletion are garbage collected too.
-    zk.await("garbage is collected", () -> objectNames(zk).equals(PVCS));
+    Eventually.passes(() -> assertThat(objectNames(zk)).isEqualTo(RETAINED));
   }
 
   private static Set<String> objectNames(ControlPlaneEnsemble zk) {

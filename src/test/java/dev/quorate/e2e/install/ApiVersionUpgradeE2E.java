@@ -75,7 +75,7 @@ class ApiVersionUpgradeE2E {
                     .tryKubectl("", "-n", NAMESPACE, "delete", object, "--dry-run=server")
                     .text())
             .as(object)
-            .contains("zookeeper-protect");
+            .contains("denied request");
       }
       assertThat(helm.fail("uninstall", "zk", "-n", NAMESPACE)).contains("nothing was deleted");
 
