@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.kubernetes.MergePatch;
 import dev.quorate.runtime.write.ObjectWriter;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Namespace;
 import java.io.IOException;
@@ -37,9 +38,9 @@ class TerminatingNamespaceTest extends OperatorTestBase {
         });
     client.resource(Yaml.parse(Namespace.class, "metadata: {name: %s}", NAMESPACE)).create();
     applyFile(EXAMPLE_CLUSTER_FILE, NAMESPACE);
-    await()
-        .until(
-            () -> client.apps().statefulSets().inNamespace(NAMESPACE).withName("zk").get() != null);
+    Eventually.holds(
+        "the StatefulSet exists",
+        () -> client.apps().statefulSets().inNamespace(NAMESPACE).withName("zk").get() != null);
     server.stopGarbageCollector();
     client.namespaces().withName(NAMESPACE).delete();
   }
