@@ -1,6 +1,7 @@
 package dev.quorate.backup.storage;
 
 import static dev.quorate.backup.storage.TransactionLogArchive.MAX_ZXID;
+import static dev.quorate.backup.storage.TransactionLogArchive.parseZxid;
 
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
 import java.util.ArrayList;
@@ -46,9 +47,8 @@ final class LegacyLogFiles {
     for (int i = 0; i < names.size(); i++) {
       var start = names.get(i).group("state");
       boolean isLast = i + 1 == names.size() || !names.get(i + 1).group("state").equals(start);
-      long end =
-          isLast ? MAX_ZXID : Long.parseUnsignedLong(names.get(i + 1).group("first"), 16) - 1;
-      segments.add(new Segment(names.get(i).group(), Long.parseUnsignedLong(start, 16), end, null));
+      long end = isLast ? MAX_ZXID : parseZxid(names.get(i + 1).group("first")) - 1;
+      segments.add(new Segment(names.get(i).group(), parseZxid(start), end, null));
     }
     return segments;
   }

@@ -136,7 +136,7 @@ public record TransactionLogArchive(
     }
   }
 
-  private static long parseZxid(String text) {
+  static long parseZxid(String text) {
     return Long.parseUnsignedLong(text, 16);
   }
 

@@ -14,14 +14,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The scripts, probes and settings of the operator's first release. They enter the revision (the
- * hash whose change restarts members) in place of the current ones, which members get with their
- * next pod. Any change to this class restarts every member when the operator is upgraded.
+ * The scripts, probes and settings of the operator's first release. The revision (the hash whose
+ * change restarts members) is computed from them instead of the current ones, so that an operator
+ * upgrade restarts no member. What these methods return for an existing spec must therefore never
+ * change.
  */
 public final class FrozenRevisionInputs {
   private static final String SCRIPT_DIRECTORY = "/dev/quorate/desired/counted/";
   private static final Set<String> SCRIPTS = Set.of("start.sh", "probe.sh");
 
+  /** Defaults of {@code zoo.cfg} that were added after the first release. */
   private static final Set<String> LATER_DEFAULTS =
       Set.of(
           "fastleader.minNotificationInterval",
