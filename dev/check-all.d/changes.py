@@ -26,11 +26,11 @@ AREAS = {
     ),
     "TLS, certificates, users": (
         "tls crash clients",
-        main("ensemble/certificate/*", "ensemble/planner/tls/*", "application/*", "*Tls*"),
+        main("ensemble/certificate/*", "ensemble/planner/tls/*", "tenant/*", "*Tls*"),
     ),
     "SASL": (
         "sasl tls migration versions",
-        main("ensemble/planner/auth/*", "application/sasl/*", "*Sasl*", "*Kerberos*") + ["src/member/*"],
+        main("ensemble/planner/auth/*", "tenant/credential/sasl/*", "*Sasl*", "*Kerberos*") + ["src/member/*"],
     ),
     "diagnostic rules, polling of members": ("diagnosis gameday", main("ensemble/diagnosis/*", "ensemble/monitor/*")),
     "validation, status messages": ("mistakes edits", main("ensemble/validation/*", "ensemble/status/*")),

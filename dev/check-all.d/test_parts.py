@@ -90,7 +90,7 @@ class AreasTest(unittest.TestCase):
     def test_paths_select_their_parts(self) -> None:
         expected = {
             "src/main/resources/dev/quorate/desired/start.sh": ["simulation", "crash", "membership", "storage"],
-            f"{MAIN}application/sasl/Example.java": ["crash", "versions", "tls", "clients", "sasl", "migration"],
+            f"{MAIN}tenant/credential/sasl/Example.java": ["crash", "versions", "tls", "clients", "sasl", "migration"],
             "src/test/java/dev/quorate/scenario/restart/CanaryIT.java": ["roll"],
             "src/test/java/dev/quorate/e2e/WorkersTestBase.java": ["sequences", "workers", "alerts"],
             "src/test/java/dev/quorate/testing/Yaml.java": ["release"],

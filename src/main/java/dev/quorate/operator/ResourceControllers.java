@@ -1,6 +1,5 @@
 package dev.quorate.operator;
 
-import dev.quorate.application.UserAndZnodeControllers;
 import dev.quorate.backup.controller.BackupControllers;
 import dev.quorate.backup.controller.JobLogReader;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
@@ -11,6 +10,7 @@ import dev.quorate.migration.pravega.PravegaCluster;
 import dev.quorate.migration.pravega.PravegaReconciler;
 import dev.quorate.runtime.loop.LoopHealth;
 import dev.quorate.runtime.resource.ControllerGroup;
+import dev.quorate.tenant.UserAndZnodeControllers;
 import dev.quorate.zookeeper.fourletter.SaslRevisionProbe;
 import dev.quorate.zookeeper.session.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.session.RequestFailedException;

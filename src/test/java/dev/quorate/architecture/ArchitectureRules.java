@@ -151,7 +151,6 @@ final class ArchitectureRules {
         .resideOutsideOfPackages(
             packages(
                 "api",
-                "application",
                 "backup.controller",
                 "cli",
                 "ensemble.execute",
@@ -168,7 +167,8 @@ final class ArchitectureRules {
                 "runtime.lease",
                 "runtime.loop",
                 "runtime.resource",
-                "runtime.write"))
+                "runtime.write",
+                "tenant"))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.fabric8.kubernetes.client..", "io.javaoperatorsdk..");

@@ -1,9 +1,9 @@
 package dev.quorate.testing;
 
-import dev.quorate.application.access.AccessRecords;
-import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.model.PasswordDigest;
+import dev.quorate.tenant.shared.AccessRecords;
+import dev.quorate.tenant.shared.OperatorZnodes;
 import dev.quorate.zookeeper.session.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.session.Login;
 import dev.quorate.zookeeper.session.RequestFailedException;

@@ -2,8 +2,8 @@ package dev.quorate.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.application.access.SubtreeRule;
 import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.tenant.acl.SubtreeRule;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.SuperuserAccess;
 import dev.quorate.testing.SyncGuard;

@@ -3,11 +3,11 @@ package dev.quorate.ensemble.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
-import dev.quorate.application.access.SubtreeRule;
-import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.tenant.acl.SubtreeRule;
+import dev.quorate.tenant.shared.OperatorZnodes;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;

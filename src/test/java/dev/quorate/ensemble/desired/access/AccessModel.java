@@ -4,7 +4,7 @@ import static org.apache.zookeeper.ZooDefs.Ids.ANYONE_ID_UNSAFE;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.apache.zookeeper.ZooDefs.Ids.READ_ACL_UNSAFE;
 
-import dev.quorate.application.access.SubtreeRule;
+import dev.quorate.tenant.acl.SubtreeRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

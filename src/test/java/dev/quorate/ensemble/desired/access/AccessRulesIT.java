@@ -7,11 +7,11 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.apache.zookeeper.ZooDefs.Ids.READ_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.application.access.SubtreeRule;
-import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.tenant.acl.SubtreeRule;
+import dev.quorate.tenant.shared.OperatorZnodes;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.SuperuserAccess;
 import dev.quorate.testing.SyncGuard;

@@ -1,6 +1,0 @@
-/**
- * The controllers for ZookeeperUser and ZookeeperZnode resources, which give applications
- * credentials, their own subtree and connection details. Start with {@link UserReconciler} and
- * {@link ZnodeReconciler}.
- */
-package dev.quorate.application;

@@ -1,0 +1,80 @@
+package dev.quorate.tenant.acl;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The state of a ZookeeperZnode's subtree that is saved in annotations of its ConfigMap, so that a
+ * change of owner or permissions continues after the operator restarts.
+ *
+ * @param granted the names of the users to whom the operator has granted permissions
+ * @param grantedBelow those whose permissions it has also written below the root
+ * @param formerUsers see {@link dev.quorate.tenant.acl.AclPolicy.OtherUsers}
+ * @param rootOrigin whether the root znode was created or adopted; empty if it was not saved
+ */
+public record SavedSubtreeState(
+    SubtreeOwnership ownership,
+    SortedSet<String> granted,
+    SortedSet<String> grantedBelow,
+    SortedSet<String> formerUsers,
+    CertificateHistory certificates,
+    Optional<RootZnodeOrigin> rootOrigin,
+    ProtectionState protection) {
+  public static final SavedSubtreeState NONE =
+      new SavedSubtreeState(
+          SubtreeOwnership.UNKNOWN,
+          new TreeSet<>(),
+          new TreeSet<>(),
+          new TreeSet<>(),
+          CertificateHistory.NONE,
+          Optional.empty(),
+          ProtectionState.TOP);
+
+  public SavedSubtreeState {
+    granted = Collections.unmodifiableSortedSet(new TreeSet<>(granted));
+    grantedBelow = Collections.unmodifiableSortedSet(new TreeSet<>(grantedBelow));
+    formerUsers = Collections.unmodifiableSortedSet(new TreeSet<>(formerUsers));
+  }
+
+  /**
+   * Returns the state of a subtree that is being brought to the desired state.
+   *
+   * @param areAclsCurrent whether all revoked users and expired owners have been removed from all
+   *     ACLs
+   */
+  public static SavedSubtreeState of(
+      DesiredSubtree tree,
+      CertificateHistory certificates,
+      Optional<RootZnodeOrigin> origin,
+      ProtectionState protection,
+      boolean areAclsCurrent,
+      Instant now) {
+    var policy = tree.aclPolicy();
+    var granted = new TreeSet<>(policy.access().keySet());
+    if (tree.ownership().hasUserOwner()) {
+      granted.add(tree.ownership().owner());
+    }
+    var former = new TreeSet<>(policy.otherUsers().former());
+    if (!areAclsCurrent) {
+      granted.addAll(policy.revoked());
+    } else if (policy.protectsAll()) {
+      former.remove(AclPolicy.OtherUsers.ANY_USER);
+    }
+    return new SavedSubtreeState(
+        areAclsCurrent ? tree.ownership().withoutExpiredOwners(now) : tree.ownership(),
+        granted,
+        new TreeSet<>(policy.otherUsers().grantedBelow()),
+        former,
+        certificates,
+        origin,
+        protection);
+  }
+
+  public SavedSubtreeState withProtection(ProtectionState state) {
+    return new SavedSubtreeState(
+        ownership, granted, grantedBelow, formerUsers, certificates, rootOrigin, state);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.quorate.tenant.acl;
+
+import dev.quorate.model.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The current owner of a subtree and its previous owners. A previous owner keeps its permissions
+ * for one day, so that applications have time to switch to the credentials of the new owner.
+ *
+ * @param owner a user name, {@link #EVERYBODY} or {@link #OTHERS}; empty if no owner was saved
+ * @param previousOwners the previous owners, each with the end of its grace period
+ */
+public record SubtreeOwnership(String owner, SortedMap<String, Instant> previousOwners) {
+  /** The placeholder for a subtree without an owner, in which every client has all permissions. */
+  public static final String EVERYBODY = "everybody";
+
+  /**
+   * The placeholder for the identities in ACLs that existed before the operator managed the
+   * subtree.
+   */
+  public static final String OTHERS = "others";
+
+  public static final SubtreeOwnership UNKNOWN =
+      new SubtreeOwnership("", Collections.emptySortedMap());
+
+  /** How long a replaced owner or login stays valid. */
+  public static final Duration GRACE_PERIOD = Duration.ofDays(1);
+
+  public SubtreeOwnership {
+    previousOwners = Collections.unmodifiableSortedMap(new TreeMap<>(previousOwners));
+  }
+
+  /** Creates the ownership of a subtree without previous owners. */
+  public static SubtreeOwnership of(String owner) {
+    return new SubtreeOwnership(owner, Collections.emptySortedMap());
+  }
+
+  static boolean isUser(String owner) {
+    return !owner.isEmpty() && !owner.equals(EVERYBODY) && !owner.equals(OTHERS);
+  }
+
+  /** Returns whether {@link #owner} is a user and not a placeholder. */
+  public boolean hasUserOwner() {
+    return isUser(owner);
+  }
+
+  /** Returns a copy with a new owner. Identities in adopted ACLs are not scheduled for removal. */
+  public SubtreeOwnership withOwner(String next, Instant now) {
+    if (owner.equals(next)) {
+      return this;
+    }
+    var all = new TreeMap<>(previousOwners);
+    if (!owner.isEmpty() && !owner.equals(OTHERS)) {
+      all.put(owner, now);
+    }
+    all.remove(next);
+    all.replaceAll((_, _) -> now.plus(GRACE_PERIOD));
+    return new SubtreeOwnership(next, all);
+  }
+
+  /**
+   * Schedules the removal of the root znode's existing ACL entries, which no spec has granted.
+   *
+   * @param users those of the identities that are ZookeeperUsers; the owner replaces them in all
+   *     ACLs
+   */
+  public SubtreeOwnership withExpiringUnmanaged(Collection<String> users, Instant now) {
+    var all = new TreeMap<>(previousOwners);
+    all.put(OTHERS, now.plus(GRACE_PERIOD));
+    users.forEach(user -> all.put(user, now.plus(GRACE_PERIOD)));
+    return new SubtreeOwnership(owner, all);
+  }
+
+  /** Returns a copy in which the grace period of the given previous owners has ended. */
+  public SubtreeOwnership withExpired(Collection<String> names, Instant now) {
+    var all = new TreeMap<>(previousOwners);
+    all.replaceAll((name, end) -> names.contains(name) && end.isAfter(now) ? now : end);
+    return new SubtreeOwnership(owner, all);
+  }
+
+  /**
+   * Returns the previous owners that still have permissions. None expires while no user owns the
+   * subtree.
+   */
+  public SortedSet<String> unexpiredPreviousOwners(Instant now) {
+    return previousOwners.entrySet().stream()
+        .filter(entry -> !hasUserOwner() || entry.getValue().isAfter(now))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the previous owners whose grace period has ended. */
+  public SortedSet<String> expiredOwners(Instant now) {
+    var expired = new TreeSet<>(previousOwners.keySet());
+    expired.removeAll(unexpiredPreviousOwners(now));
+    return expired;
+  }
+
+  /**
+   * Returns a copy without the expired owners. Call it after they have been removed from all ACLs.
+   */
+  public SubtreeOwnership withoutExpiredOwners(Instant now) {
+    var remaining = new TreeMap<>(previousOwners);
+    remaining.keySet().removeAll(expiredOwners(now));
+    return new SubtreeOwnership(owner, remaining);
+  }
+
+  /** Formats names and their expiry times as one line. */
+  public static String formatExpiries(SortedMap<String, Instant> expiries) {
+    return expiries.entrySet().stream()
+        .map(entry -> entry.getValue() + "/" + entry.getKey())
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Parses the output of {@link #formatExpiries} and skips invalid entries. */
+  public static SortedMap<String, Instant> parseExpiries(String text) {
+    var expiries = new TreeMap<String, Instant>();
+    for (var part : text.split(" ", -1)) {
+      int separator = part.indexOf('/');
+      if (separator > 0) {
+        Timestamps.parse(part.substring(0, separator))
+            .ifPresent(end -> expiries.put(part.substring(separator + 1), end));
+      }
+    }
+    return expiries;
+  }
+}

@@ -1,0 +1,2 @@
+/** Issues and rotates the credentials of a user. Start with {@link CredentialIssuer}. */
+package dev.quorate.tenant.credential;

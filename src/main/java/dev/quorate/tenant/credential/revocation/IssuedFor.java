@@ -1,0 +1,65 @@
+package dev.quorate.tenant.credential.revocation;
+
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Where the credentials of a ZookeeperUser that its deletion revokes have access. An annotation of
+ * the user stores this with the user's UID, so that it does not apply to a restored or copied
+ * manifest.
+ *
+ * @param paths the subtrees that have had the user in their ACLs, the latest first. Their
+ *     ZookeeperZnodes may be deleted before the user, or together with it.
+ */
+public record IssuedFor(ResourceID cluster, List<String> paths) {
+  private static final Pattern FIRST_LINE = Pattern.compile("(\\S+) ([-a-z0-9]+)/([-.a-z0-9]+)");
+
+  /** The paths are copied into the record of revocations, which all users share. */
+  private static final int MAX_CHARACTERS = 8 * 1024;
+
+  public IssuedFor {
+    var accepted = new ArrayList<String>();
+    int size = 0;
+    for (var path : paths.stream().filter(IssuedFor::isSubtree).distinct().toList()) {
+      size += path.length();
+      if (size <= MAX_CHARACTERS) {
+        accepted.add(path);
+      }
+    }
+    paths = List.copyOf(accepted);
+  }
+
+  private static boolean isSubtree(String path) {
+    return path.startsWith("/") && !path.equals("/") && ZnodeBrowser.findPathError(path).isEmpty();
+  }
+
+  /** Returns empty unless the operator has written the annotation for this very resource. */
+  public static Optional<IssuedFor> of(HasMetadata user) {
+    var lines = OwnedObjectMetadata.annotation(user, Labels.ISSUED_FOR).lines().toList();
+    var first = FIRST_LINE.matcher(lines.isEmpty() ? "" : lines.getFirst());
+    return first.matches() && first.group(1).equals(user.getMetadata().getUid())
+        ? Optional.of(
+            new IssuedFor(
+                new ResourceID(first.group(3), first.group(2)), lines.subList(1, lines.size())))
+        : Optional.empty();
+  }
+
+  public IssuedFor plus(List<String> current) {
+    var added = current.stream().filter(path -> !paths.contains(path));
+    return new IssuedFor(cluster, Stream.concat(added, paths.stream()).toList());
+  }
+
+  public String toAnnotation(HasMetadata user) {
+    var first = user.getMetadata().getUid() + " " + EnsembleLookup.format(cluster);
+    return String.join("\n", Stream.concat(Stream.of(first), paths.stream()).toList());
+  }
+}

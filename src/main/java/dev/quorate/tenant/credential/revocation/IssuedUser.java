@@ -1,0 +1,39 @@
+package dev.quorate.tenant.credential.revocation;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.quorate.tenant.shared.revocation.IssuedUsers;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * What a revocation needs to know about a user whose Secret, ZookeeperZnodes or annotations are
+ * gone. {@link IssuedUsers} stores this as JSON.
+ *
+ * @param uid the UID of the ZookeeperUser
+ * @param revokeIn the UID of the ZookeeperCluster in which the absence of the user revokes it;
+ *     empty if the user has a finalizer for that, or {@code whenDeleted: Keep}
+ * @param logins the fingerprints of its passwords and certificate subjects, the newest first
+ * @param paths the subtrees that have had it in their ACLs, the latest first
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record IssuedUser(String uid, String revokeIn, List<String> logins, List<String> paths) {
+  public static final IssuedUser NONE = new IssuedUser("", "", List.of(), List.of());
+
+  /** More than a user can have in ACLs. */
+  private static final int MAX_LOGINS = 30;
+
+  public IssuedUser {
+    Objects.requireNonNull(uid);
+    Objects.requireNonNull(revokeIn);
+    logins = logins.stream().distinct().limit(MAX_LOGINS).toList();
+    paths = List.copyOf(paths);
+  }
+
+  /** Adds logins in the form {@code scheme:id}. */
+  public IssuedUser plus(List<String> current) {
+    var added =
+        current.stream().map(Revocation::fingerprint).filter(each -> !logins.contains(each));
+    return new IssuedUser(uid, revokeIn, Stream.concat(added, logins.stream()).toList(), paths);
+  }
+}

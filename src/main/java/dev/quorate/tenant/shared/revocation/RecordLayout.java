@@ -1,0 +1,53 @@
+package dev.quorate.tenant.shared.revocation;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Decides which of the numbered Secrets of a record stores each entry. */
+public final class RecordLayout {
+  private RecordLayout() {}
+
+  public static int size(Map<String, String> entries) {
+    return entries.entrySet().stream().mapToInt(RecordLayout::size).sum();
+  }
+
+  /** Allows for the separators in the copy of the record. */
+  public static int size(Map.Entry<String, String> entry) {
+    return entry.getKey().length() + entry.getValue().length() + 2;
+  }
+
+  /**
+   * Returns the entries of each Secret. An entry stays where it is while it fits, and otherwise
+   * goes to the first Secret that has space.
+   */
+  static SortedMap<Integer, Map<String, String>> distribute(
+      SortedMap<Integer, Map<String, String>> stored, Map<String, String> entries, int maxBytes) {
+    var unplaced = new TreeMap<>(entries);
+    var parts = new TreeMap<Integer, Map<String, String>>();
+    var sizes = new HashMap<Integer, Integer>();
+    stored.forEach((number, previous) -> {
+      var kept = new HashMap<String, String>();
+      int used = 0;
+      for (var key : previous.keySet()) {
+        int size = unplaced.containsKey(key) ? size(Map.entry(key, unplaced.get(key))) : 0;
+        if (size > 0 && used + size <= maxBytes) {
+          kept.put(key, unplaced.remove(key));
+          used += size;
+        }
+      }
+      parts.put(number, kept);
+      sizes.put(number, used);
+    });
+    for (var entry : unplaced.entrySet()) {
+      int number = 0;
+      while (sizes.containsKey(number) && sizes.get(number) + size(entry) > maxBytes) {
+        number++;
+      }
+      parts.computeIfAbsent(number, _ -> new HashMap<>()).put(entry.getKey(), entry.getValue());
+      sizes.merge(number, size(entry), Integer::sum);
+    }
+    return parts;
+  }
+}

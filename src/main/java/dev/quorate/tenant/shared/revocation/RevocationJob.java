@@ -1,0 +1,236 @@
+package dev.quorate.tenant.shared.revocation;
+
+import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.PendingRevocation;
+import dev.quorate.runtime.resource.ResourceRequeueDelays;
+import dev.quorate.tenant.credential.UserIdentity;
+import dev.quorate.tenant.credential.revocation.Denials;
+import dev.quorate.tenant.credential.revocation.Revocation;
+import dev.quorate.tenant.credential.revocation.Revocations;
+import dev.quorate.tenant.shared.AccessRecords;
+import dev.quorate.tenant.shared.OperatorZnodes;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts the recorded revocations of one ensemble into effect, and reports those that are not. It
+ * writes the access records from which the members deny logins. The ACLs of deleted users are
+ * updated on a second thread, so that no denial waits for a large subtree.
+ */
+final class RevocationJob {
+  private static final Logger LOG = LoggerFactory.getLogger(RevocationJob.class);
+
+  /** Bounds the time for which older data goes unnoticed if the ensemble reports no change. */
+  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  private static final Duration IDLE = Duration.ofDays(1);
+
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("revocations").factory());
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final ResourceID cluster;
+  private final RevocationJobs.Dependencies dependencies;
+  private volatile boolean isCleaning;
+  private volatile long nextCleaningNanos = System.nanoTime();
+  private volatile Map<String, String> cleaningFailures = Map.of();
+
+  /** The users of which the ensemble's data lacked a denial, until it is written. */
+  private Set<String> undenied = Set.of();
+
+  private RevocationJob(ResourceID cluster, RevocationJobs.Dependencies dependencies) {
+    this.cluster = cluster;
+    this.dependencies = dependencies;
+  }
+
+  /** The job does nothing before its first {@link #wakeUp}. */
+  static RevocationJob start(ResourceID cluster, RevocationJobs.Dependencies dependencies) {
+    var job = new RevocationJob(cluster, dependencies);
+    job.threads.execute(job::run);
+    return job;
+  }
+
+  void wakeUp() {
+    wakeUps.release();
+  }
+
+  void stop() {
+    threads.shutdownNow();
+  }
+
+  private void run() {
+    var delay = IDLE;
+    try {
+      while (!threads.isShutdown()) {
+        var _ = wakeUps.tryAcquire(delay.toMillis(), TimeUnit.MILLISECONDS);
+        wakeUps.drainPermits();
+        delay = dependencies.ensembles().find(cluster).map(this::tryToWork).orElse(IDLE);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the delay of the next run. */
+  private Duration tryToWork(CachedEnsemble cached) {
+    var store = dependencies.stores().of(cached);
+    store.setListener(this::wakeUp);
+    try {
+      return work(cached, store);
+    } catch (RequestFailedException | RuntimeException e) {
+      if (!threads.isShutdown()) {
+        var name = EnsembleLookup.format(cluster);
+        LOG.info("cannot apply the revocations of {}, will retry: {}", name, e.getMessage());
+        store.lastParsed().ifPresent(record -> report(record, _ -> "failed: " + e.getMessage()));
+      }
+      return ResourceRequeueDelays.WHILE_WAITING;
+    }
+  }
+
+  private Duration work(CachedEnsemble cached, RevocationStore store)
+      throws RequestFailedException {
+    boolean isActive = cached.running().access().isActive();
+    var record = isActive || !store.lastRead().isEmpty() ? store.read() : store.lastRead();
+    var blocker = findBlocker(cached);
+    if (!isActive || blocker.isPresent()) {
+      store.forgetDenials();
+    }
+    blocker.ifPresent(cause -> report(record, _ -> cause));
+    try {
+      return blocker.isPresent() ? IDLE : apply(cached, store, record);
+    } finally {
+      store.updateOwners();
+    }
+  }
+
+  private Duration apply(CachedEnsemble cached, RevocationStore store, Revocations stored)
+      throws RequestFailedException {
+    boolean isActive = cached.running().access().isActive();
+    boolean hasPaths = startCleaning(cached, store, stored);
+    var applied =
+        isActive && (!stored.isEmpty() || store.hasUsers()) ? deny(cached, store) : stored;
+    if (report(confirm(cached, store, applied), name -> describeWait(cached, name)) || hasPaths) {
+      return ResourceRequeueDelays.WHILE_WAITING;
+    }
+    return isActive && !applied.isEmpty() ? CHECK_INTERVAL : IDLE;
+  }
+
+  /** Returns why the operator must not change the ensemble's data. */
+  static Optional<String> findBlocker(CachedEnsemble cached) {
+    if (cached.ensemble().paused()) {
+      return Optional.of("the ensemble is paused");
+    }
+    if (cached.ensemble().requests().stopped()) {
+      return Optional.of("the ensemble is stopped");
+    }
+    if (cached.topology().data().restoring()) {
+      return Optional.of("the ensemble is being restored");
+    }
+    return cached.topology().formed()
+        ? Optional.empty()
+        : Optional.of("the ensemble has not formed its first quorum");
+  }
+
+  /** Returns the record that the members enforce. */
+  private Revocations deny(CachedEnsemble cached, RevocationStore store)
+      throws RequestFailedException {
+    try (var session = dependencies.sessionFactory().apply(cached)) {
+      var znodes = new OperatorZnodes(session);
+      var records = new AccessRecords(znodes);
+      var record = store.synchronize(znodes, dependencies.requeueUser());
+      var existing = new Denials(records.findDenied(), record);
+      undenied = new HashSet<>(record.find(entry -> !existing.covers(entry)));
+      store.setDenials(Denials.apply(record, records, existing.fingerprints()));
+      undenied.forEach(dependencies.requeueUser());
+      undenied = Set.of();
+      return record;
+    }
+  }
+
+  /**
+   * Records which revocations are in effect, because the data of a stopped ensemble cannot show it.
+   *
+   * @param applied the record whose denials are written, if the members enforce any
+   */
+  private Revocations confirm(CachedEnsemble cached, RevocationStore store, Revocations applied) {
+    boolean isComplete = cached.running().access().isComplete();
+    var confirmed =
+        applied.find(Revocation::pending).stream()
+            .filter(name -> isComplete || hasCleanAcls(cached, name, applied.of(name)))
+            .toList();
+    return confirmed.isEmpty() ? applied : store.update(all -> all.confirm(confirmed, applied));
+  }
+
+  private boolean hasCleanAcls(CachedEnsemble cached, String name, Revocation entry) {
+    return entry.departure().paths().isEmpty()
+        && (entry.departure().absent() || dependencies.hasCleanAcls().test(cached, name));
+  }
+
+  private String describeWait(CachedEnsemble cached, String name) {
+    if (cached.running().access().isComplete()) {
+      return "the operator is writing the access records";
+    }
+    var failure = cleaningFailures.get(name);
+    return failure == null
+        ? "the operator is removing the credentials from the ACLs"
+        : "cannot remove the credentials from the ACLs: " + failure;
+  }
+
+  /** Returns whether any revocation is pending. */
+  private boolean report(Revocations record, Function<String, String> cause) {
+    boolean needsAcls =
+        dependencies.ensembles().find(cluster).stream()
+            .noneMatch(cached -> cached.running().access().isComplete());
+    var pending = new ArrayList<PendingRevocation>();
+    for (var name : record.texts().keySet()) {
+      var entry = record.of(name);
+      boolean hasPaths = !entry.departure().paths().isEmpty();
+      if (entry.pending() || undenied.contains(name) || (needsAcls && hasPaths)) {
+        var user = EnsembleLookup.format(UserIdentity.toResourceId(name));
+        var since = Instant.ofEpochMilli(entry.revokedAt());
+        pending.add(new PendingRevocation(user, since, cause.apply(name)));
+      }
+    }
+    if (!threads.isShutdown()) {
+      dependencies.ensembles().setPendingRevocations(cluster, pending);
+    }
+    return !pending.isEmpty();
+  }
+
+  /** Returns whether the ACLs of any deleted user are not done. */
+  private boolean startCleaning(CachedEnsemble cached, RevocationStore store, Revocations record) {
+    var names = record.findDeparted(departure -> !departure.paths().isEmpty());
+    if (!names.isEmpty() && !isCleaning && System.nanoTime() - nextCleaningNanos >= 0) {
+      isCleaning = true;
+      threads.execute(() -> clean(cached, store, names));
+    }
+    return !names.isEmpty();
+  }
+
+  private void clean(CachedEnsemble cached, RevocationStore store, List<String> names) {
+    try {
+      cleaningFailures = new DeletedUserAclCleaner(cached.id(), store, dependencies).clean(names);
+      if (!cleaningFailures.isEmpty()) {
+        nextCleaningNanos = System.nanoTime() + ResourceRequeueDelays.WHILE_WAITING.toNanos();
+      }
+    } finally {
+      isCleaning = false;
+      wakeUp();
+    }
+  }
+}

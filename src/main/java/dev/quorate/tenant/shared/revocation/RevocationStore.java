@@ -1,0 +1,146 @@
+package dev.quorate.tenant.shared.revocation;
+
+import dev.quorate.ensemble.desired.AuthSecrets;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.tenant.credential.revocation.Denials;
+import dev.quorate.tenant.credential.revocation.Revocations;
+import dev.quorate.tenant.shared.OperatorZnodes;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Reads and writes the record of revocations in Secrets of the ensemble's namespace. A copy in the
+ * ensemble's data repairs these Secrets after a failover, and they repair the copy after a restore
+ * of older data. The controllers share one store for each ensemble; see {@link RevocationStores}.
+ */
+public final class RevocationStore {
+  private static final String KIND = "revoked-users";
+
+  private final RecordSecrets secrets;
+  private final RecordSecrets issuedSecrets;
+  private final AtomicBoolean hasUsers = new AtomicBoolean();
+  private volatile Ensemble ensemble;
+  private volatile Runnable listener = () -> {};
+  private volatile Optional<Denials> denials = Optional.empty();
+  private volatile Optional<Revocations> parsed = Optional.empty();
+
+  public RevocationStore(KubernetesClient client, Ensemble ensemble) {
+    this.ensemble = ensemble;
+    secrets = new RecordSecrets(client, KIND, Revocations::mergeTexts);
+    issuedSecrets = new RecordSecrets(client, "issued-users", (_, moved) -> moved);
+  }
+
+  /** Ignores an older spec, which a slow reconciliation may still have. */
+  synchronized void setEnsemble(Ensemble current) {
+    var known = ensemble.owner();
+    if (!known.uid().equals(current.owner().uid())
+        || known.generation() <= current.owner().generation()) {
+      ensemble = current;
+    }
+  }
+
+  /** Sets what runs when the members' records may have to change. */
+  void setListener(Runnable onChanged) {
+    listener = onChanged;
+  }
+
+  public String secretName() {
+    var metadata = AuthSecrets.emptyRecord(ensemble, KIND, 0).getMetadata();
+    return metadata.getNamespace() + "/" + metadata.getName();
+  }
+
+  public Revocations read() {
+    return parse(secrets.read(ensemble));
+  }
+
+  /** Sends no request after the first one. */
+  Revocations lastRead() {
+    return parse(secrets.lastRead(ensemble));
+  }
+
+  private Revocations parse(SortedMap<String, String> texts) {
+    var current =
+        parsed
+            .map(previous -> previous.withTexts(texts))
+            .orElseGet(() -> new Revocations(ensemble.names().namespace(), texts));
+    parsed = Optional.of(current);
+    return current;
+  }
+
+  /** Sends no request at all. */
+  Optional<Revocations> lastParsed() {
+    return parsed;
+  }
+
+  /** Writes a change, and returns the result. Repeats it after a concurrent write. */
+  public Revocations update(UnaryOperator<Revocations> change) {
+    if (secrets.update(ensemble, texts -> change.apply(parse(texts)).texts())) {
+      listener.run();
+    }
+    return lastRead();
+  }
+
+  /**
+   * Gives both the Secrets and their copy the entries of the other.
+   *
+   * @param onRepaired receives the name of each user whose entry in the Secrets was missing or
+   *     outdated
+   */
+  public Revocations synchronize(OperatorZnodes znodes, Consumer<String> onRepaired)
+      throws RequestFailedException {
+    var text = znodes.read(RecordKeys.REVOCATIONS).orElse("");
+    var stored = read();
+    if (text.equals(RecordCopy.format(stored))) {
+      return stored;
+    }
+    var copy = stored.withTexts(RecordCopy.parse(text));
+    var merged = update(current -> current.merge(copy));
+    for (var entry : stored.merge(copy).texts().entrySet()) {
+      if (!entry.getValue().equals(stored.texts().get(entry.getKey()))) {
+        onRepaired.accept(entry.getKey());
+      }
+    }
+    znodes.write(RecordKeys.REVOCATIONS, RecordCopy.format(merged));
+    return merged;
+  }
+
+  /** Makes the Secrets of the record follow the retention of the PVCs. */
+  void updateOwners() {
+    secrets.updateOwners(ensemble);
+  }
+
+  /** Returns what is known about the users that are not revoked. */
+  public IssuedUsers issued() {
+    return new IssuedUsers(issuedSecrets, ensemble);
+  }
+
+  /** Reports that the ensemble has a user, whose login its data may deny even without a record. */
+  public void onUserFound() {
+    if (!hasUsers.getAndSet(true)) {
+      listener.run();
+    }
+  }
+
+  boolean hasUsers() {
+    return hasUsers.get();
+  }
+
+  /** Returns what the members deny; empty if they enforce nothing, or it is not known yet. */
+  public Optional<Denials> denials() {
+    return denials;
+  }
+
+  void setDenials(Denials current) {
+    denials = Optional.of(current);
+  }
+
+  void forgetDenials() {
+    denials = Optional.empty();
+  }
+}

@@ -1,0 +1,387 @@
+package dev.quorate.tenant.znode.plan;
+
+import static dev.quorate.tenant.acl.ZnodePath.wasProvisioned;
+
+import dev.quorate.api.Condition;
+import dev.quorate.api.ZnodeProtection;
+import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.ensemble.validation.NamespaceReference;
+import dev.quorate.ensemble.validation.NamespaceReference.Target;
+import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Conditions;
+import dev.quorate.model.kubernetes.RecordKeys;
+import dev.quorate.model.spec.Ensemble;
+import dev.quorate.runtime.resource.StatusConditions;
+import dev.quorate.tenant.acl.DesiredSubtree;
+import dev.quorate.tenant.acl.PathRules;
+import dev.quorate.tenant.acl.UserReferences;
+import dev.quorate.tenant.acl.ZnodePath;
+import dev.quorate.tenant.shared.AccessRecords;
+import dev.quorate.tenant.shared.OperatorZnodes;
+import dev.quorate.tenant.shared.UserZnodeIndex;
+import dev.quorate.tenant.znode.SubtreeProvisioner;
+import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.TreeSession;
+import dev.quorate.zookeeper.znode.ZnodeBrowser;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which of the ZookeeperZnodes of an ensemble owns a path and its quota.
+ *
+ * <ul>
+ *   <li>Within a namespace, the innermost resource owns a znode.
+ *   <li>A resource of the ensemble's namespace wins over a tenant's at, above and below its path.
+ *   <li>A tenant keeps the paths that it had when such a resource was provisioned above them. They
+ *       are recorded in the ensemble's data, because a restore changes the age and order of
+ *       resources.
+ * </ul>
+ *
+ * <p>Resources that may not use their path are ignored, because anyone can create a resource that
+ * requests the path of another.
+ *
+ * @param candidates the other resources at, above or below the path that are provisioned or may use
+ *     their path, even if their spec has other errors
+ * @param clusterNamespace the namespace of the ensemble
+ * @param keptPaths the recorded paths of tenants, by the path of the resource above them
+ * @param rules what the members enforce at and above the path
+ */
+public record CompetingZnodes(
+    ZookeeperZnode znode,
+    List<ZookeeperZnode> candidates,
+    String clusterNamespace,
+    Map<String, List<String>> keptPaths,
+    PathRules rules,
+    UserZnodeIndex index) {
+  private static final List<String> PENDING_REASONS =
+      List.of(Reason.WAITING_FOR_CLUSTER.text(), Reason.CLUSTER_MISSING.text());
+
+  public CompetingZnodes {
+    candidates = List.copyOf(candidates);
+    keptPaths = Map.copyOf(keptPaths);
+  }
+
+  public static CompetingZnodes of(
+      ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index, TreeSession session)
+      throws RequestFailedException {
+    var namespace = ensemble.ensemble().names().namespace();
+    var path = ZnodePath.of(znode);
+    var candidates = findCandidates(znode, ensemble, index);
+    var keptPaths = new HashMap<String, List<String>>();
+    for (var outer : Stream.concat(Stream.of(znode), candidates.stream()).toList()) {
+      var top = ZnodePath.of(outer);
+      if (outer.getMetadata().getNamespace().equals(namespace) && ZnodePath.isWithin(path, top)) {
+        new OperatorZnodes(session)
+            .read(recordName(top))
+            .ifPresent(text -> keptPaths.put(top, text.lines().toList()));
+      }
+    }
+    var rules =
+        ZnodePath.validate(znode, namespace).isEmpty()
+            ? new AccessRecords(new OperatorZnodes(session)).findRules(path)
+            : new PathRules(path, Map.of());
+    return new CompetingZnodes(znode, candidates, namespace, keptPaths, rules, index);
+  }
+
+  private static List<ZookeeperZnode> findCandidates(
+      ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index) {
+    var path = ZnodePath.of(znode);
+    return index
+        .znodesOf(EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()))
+        .filter(other -> !Objects.equals(uid(other), uid(znode)))
+        .filter(other -> ZnodePath.overlaps(ZnodePath.of(other), path))
+        .filter(other -> ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace()))
+        .filter(other -> wasProvisioned(other) || mayUsePath(other, ensemble))
+        .toList();
+  }
+
+  /** Like {@link #neighbors}, but includes the resources created since {@link #of}. */
+  public DesiredSubtree.Neighbors findNeighbors(CachedEnsemble ensemble) {
+    var current = findCandidates(znode, ensemble, index);
+    return new CompetingZnodes(znode, current, clusterNamespace, keptPaths, rules, index)
+        .neighbors();
+  }
+
+  private static String recordName(String path) {
+    return RecordKeys.TENANT_PATHS + URLEncoder.encode(path, StandardCharsets.UTF_8);
+  }
+
+  /** Records which paths below this resource a tenant keeps, if a tenant can have any. */
+  public void recordKeptPaths(TreeSession session, Ensemble ensemble)
+      throws RequestFailedException {
+    var path = ZnodePath.of(znode);
+    var tenant = ZnodePath.namespaceOf(path);
+    boolean mayHaveTenant =
+        !tenant.equals(clusterNamespace)
+            && (ensemble.admitsNamespace(tenant) || candidates.stream().anyMatch(this::isTenant));
+    if (isTenant(znode) || !mayHaveTenant || SubtreeProvisioner.hasUnmanagedRoot(session, path)) {
+      return;
+    }
+    var kept = sharesItsSubtree(znode) ? List.of(path) : findKeptPaths(session);
+    if (!kept.equals(keptPaths.get(path))) {
+      new OperatorZnodes(session).write(recordName(path), String.join("\n", kept));
+    }
+  }
+
+  /** A tenant keeps a path for as long as its znode or its resource exists. */
+  private List<String> findKeptPaths(TreeSession session) throws RequestFailedException {
+    var kept = new TreeSet<>(session.readAcl(recordedBelow().toList()).keySet());
+    nestedZnodes()
+        .filter(other -> isTenant(other) && ZnodePath.validate(other, clusterNamespace).isEmpty())
+        .map(ZnodePath::of)
+        .forEach(kept::add);
+    return kept.stream()
+        .filter(path -> kept.stream().noneMatch(top -> ZnodePath.isBelow(path, top)))
+        .toList();
+  }
+
+  private Stream<String> recordedBelow() {
+    var path = ZnodePath.of(znode);
+    return keptPaths.getOrDefault(path, List.of()).stream()
+        .filter(kept -> !isTenant(znode) && ZnodePath.isBelow(kept, path));
+  }
+
+  /** A resource that adopts the top znode of a tenant without an owner only sets its quota. */
+  private static boolean sharesItsSubtree(ZookeeperZnode resource) {
+    return ZnodePath.of(resource).lastIndexOf('/') == 0
+        && Boolean.TRUE.equals(resource.getSpec().adopt())
+        && UserReferences.owner(resource).isEmpty();
+  }
+
+  /** Returns whether this resource is the quota for a tenant that the ensemble lists by name. */
+  public boolean isQuotaOfTenant(Ensemble ensemble) {
+    var tenant = ZnodePath.namespaceOf(ZnodePath.of(znode));
+    return sharesItsSubtree(znode)
+        && znode.getSpec().quota() != null
+        && !tenant.equals(clusterNamespace)
+        && ensemble.access().admittedNamespaces().contains(tenant);
+  }
+
+  private Stream<ZookeeperZnode> validCandidates() {
+    return candidates.stream()
+        .filter(other ->
+            wasProvisioned(other)
+                || ZnodePolicyValidator.validate(other, clusterNamespace).isEmpty());
+  }
+
+  private static String uid(ZookeeperZnode znode) {
+    return znode.getMetadata().getUid();
+  }
+
+  private static boolean mayUsePath(ZookeeperZnode znode, CachedEnsemble ensemble) {
+    return NamespaceReference.ZNODE_CLUSTER
+            .findViolation(znode.getMetadata().getNamespace(), Target.of(ensemble.ensemble()))
+            .isEmpty()
+        && ZnodePath.validate(znode, ensemble.ensemble().names().namespace()).isEmpty();
+  }
+
+  /** Returns whether a resource is outside the ensemble's namespace. */
+  public boolean isTenant(ZookeeperZnode resource) {
+    return !resource.getMetadata().getNamespace().equals(clusterNamespace);
+  }
+
+  /**
+   * Returns whether a resource of the ensemble's namespace manages the path of this tenant's
+   * resource. The path then does not count as provisioned, whatever the status and ConfigMap claim.
+   */
+  public boolean isOverridden() {
+    return candidates.stream().anyMatch(other -> index.hasPath(other) && overrides(other, znode));
+  }
+
+  private boolean outranks(ZookeeperZnode first, ZookeeperZnode second) {
+    return !isTenant(first) && isTenant(second);
+  }
+
+  private boolean overrides(ZookeeperZnode outer, ZookeeperZnode inner) {
+    var path = ZnodePath.of(inner);
+    return outranks(outer, inner)
+        && (path.equals(ZnodePath.of(outer))
+            || (ZnodePath.isBelow(path, ZnodePath.of(outer)) && !isKept(outer, inner)));
+  }
+
+  private boolean isKept(ZookeeperZnode outer, ZookeeperZnode inner) {
+    if (sharesItsSubtree(outer) || (index.hasPath(inner) && !index.hasPath(outer))) {
+      return true;
+    }
+    var recorded = keptPaths.get(ZnodePath.of(outer));
+    // Earlier releases compared the ages, so the first record after an upgrade does too.
+    return recorded == null
+        ? index.hasPath(inner) && createdAt(inner).compareTo(createdAt(outer)) < 0
+        : recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
+  }
+
+  private static String name(ZookeeperZnode znode) {
+    return EnsembleLookup.format(ResourceID.fromResource(znode));
+  }
+
+  /**
+   * Returns a PathTaken condition if another resource has priority for the path.
+   *
+   * @param isProvisioned whether the path was provisioned for this resource; this takes precedence
+   *     over age, because restored resources have the creation time of the restore
+   */
+  public Optional<ConditionValue> findPathConflict(boolean isProvisioned) {
+    return validCandidates()
+        .filter(other -> losesPathTo(other, isProvisioned))
+        .min(Comparator.comparing(CompetingZnodes::creationOrderKey))
+        .map(other ->
+            ConditionValue.ofFalse(
+                Reason.PATH_TAKEN,
+                "path %s is already managed by ZookeeperZnode %s; choose a different spec.path"
+                    .formatted(ZnodePath.of(other), name(other))));
+  }
+
+  /** Returns a new resource above this one, which would find its path in use if it came second. */
+  Optional<String> findPendingOuterZnode() {
+    return validCandidates()
+        .filter(other -> !index.hasPath(other) && !other.isMarkedForDeletion())
+        .filter(other -> !isTenant(other) && !isTenant(znode))
+        .filter(other -> ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
+        .filter(other -> readyReason(other).stream().allMatch(PENDING_REASONS::contains))
+        .map(other -> "ZookeeperZnode " + name(other))
+        .findFirst();
+  }
+
+  /**
+   * Returns the name of the enclosing resource if it protects all of its znodes and this one does
+   * not. It would rewrite the ACLs of this subtree as soon as this resource is deleted.
+   */
+  public Optional<String> findStricterOuterZnode() {
+    return candidates.stream()
+        .filter(
+            other -> other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace()))
+        .filter(other ->
+            index.hasPath(other) && ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
+        .max(Comparator.comparingInt(other -> ZnodePath.of(other).length()))
+        .filter(outer -> protectsEverything(outer) && !protectsEverything(znode))
+        .map(outer -> outer.getMetadata().getName());
+  }
+
+  private boolean protectsEverything(ZookeeperZnode resource) {
+    return index.protectionOf(resource).equals(Optional.of(ZnodeProtection.EVERYTHING));
+  }
+
+  private static Optional<String> readyReason(ZookeeperZnode znode) {
+    return Optional.ofNullable(znode.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY))
+        .map(Condition::reason);
+  }
+
+  private boolean losesPathTo(ZookeeperZnode other, boolean isProvisioned) {
+    var path = ZnodePath.of(znode);
+    if (outranks(other, znode)) {
+      return !wasRefusedItsPath(other)
+          && (overrides(other, znode) || ZnodePath.isBelow(ZnodePath.of(other), path));
+    }
+    return !outranks(znode, other)
+        && path.equals(ZnodePath.of(other))
+        && (wasProvisioned(other) == isProvisioned ? isOlder(other) : wasProvisioned(other));
+  }
+
+  private boolean isOlder(ZookeeperZnode other) {
+    return creationOrderKey(other).compareTo(creationOrderKey(znode)) < 0;
+  }
+
+  private static String creationOrderKey(ZookeeperZnode znode) {
+    return createdAt(znode) + " " + uid(znode);
+  }
+
+  private static String createdAt(ZookeeperZnode znode) {
+    return znode.getMetadata().getCreationTimestamp();
+  }
+
+  DesiredSubtree.Neighbors neighbors() {
+    var path = ZnodePath.of(znode);
+    var nested = nestedZnodes().collect(Collectors.partitioningBy(index::hasPath));
+    var managed =
+        Stream.concat(nested.get(true).stream().map(ZnodePath::of), recordedBelow())
+            .collect(Collectors.toSet());
+    return new DesiredSubtree.Neighbors(
+        managed,
+        nested.get(false).stream()
+            .map(ZnodePath::of)
+            .filter(inner -> managed.stream().noneMatch(top -> ZnodePath.isWithin(inner, top)))
+            .collect(Collectors.toSet()),
+        nested.get(true).stream()
+            .filter(other -> outranks(other, znode))
+            .map(ZnodePath::of)
+            .map(child -> child.substring(0, child.lastIndexOf('/')))
+            .collect(Collectors.toSet()),
+        ZnodeBrowser.pathAndAncestors(path).headSet(path).stream()
+            .filter(ancestor -> rules.isGated(ancestor) || hasAclOfOtherResource(ancestor))
+            .collect(Collectors.toSet()));
+  }
+
+  /** If two resources granted permissions on one znode, each would undo the other's changes. */
+  private boolean hasAclOfOtherResource(String ancestor) {
+    return candidates.stream()
+        .filter(other -> index.hasPath(other) && !UserReferences.all(other).isEmpty())
+        .anyMatch(other -> ZnodePath.isWithin(ancestor, ZnodePath.of(other)));
+  }
+
+  private Stream<ZookeeperZnode> nestedZnodes() {
+    var path = ZnodePath.of(znode);
+    return validCandidates()
+        .filter(other -> ZnodePath.isBelow(ZnodePath.of(other), path))
+        .filter(other -> !overrides(znode, other) && !wasRefusedItsPath(other));
+  }
+
+  /**
+   * Returns whether the other resource is in a different namespace and was rejected with PathTaken.
+   */
+  private boolean wasRefusedItsPath(ZookeeperZnode other) {
+    return !index.hasPath(other)
+        && !other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace())
+        && readyReason(other).equals(Optional.of(Reason.PATH_TAKEN.text()));
+  }
+
+  /** Returns the name of a resource that would lose its data if this path were deleted. */
+  public Optional<String> findNestedZnode() {
+    return nestedZnodes()
+        .filter(other -> !other.isMarkedForDeletion())
+        .map(CompetingZnodes::name)
+        .findFirst();
+  }
+
+  /**
+   * Returns whether another resource requests the same path, as happens when a resource is renamed.
+   */
+  public boolean hasSuccessor() {
+    var path = ZnodePath.of(znode);
+    return candidates.stream()
+        .anyMatch(other -> !other.isMarkedForDeletion() && ZnodePath.of(other).equals(path));
+  }
+
+  /**
+   * Returns an InvalidSpec condition if a resource with priority has a quota above or below this
+   * path.
+   */
+  Optional<ConditionValue> findQuotaConflict() {
+    var path = ZnodePath.of(znode);
+    return validCandidates()
+        .filter(other -> other.getSpec().quota() != null && !wasRefusedItsPath(other))
+        .filter(other -> outranks(other, znode) || (!outranks(znode, other) && isOlder(other)))
+        .filter(other ->
+            ZnodePath.isBelow(path, ZnodePath.of(other))
+                || ZnodePath.isBelow(ZnodePath.of(other), path))
+        .findFirst()
+        .map(other ->
+            ConditionValue.invalidSpec(
+                ("spec.quota: %s already has a quota (ZookeeperZnode %s), and ZooKeeper does not"
+                        + " support nested quotas; remove one of the two quotas")
+                    .formatted(ZnodePath.of(other), name(other))));
+  }
+}
