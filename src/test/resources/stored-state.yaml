@@ -136,7 +136,7 @@
     - name: rotate-at
       object: ZookeeperUser
       writers: [user]
-      readers: [UserSecretWriter, LoginUpdate]
+      readers: [CredentialSource, LoginUpdate]
       ifLost: No rotation starts. One that has saved its next password finishes.
     - name: readmit-at
       object: ZookeeperUser
@@ -146,7 +146,7 @@
     - name: revoke-at
       object: ZookeeperUser, ZookeeperCluster
       writers: [user]
-      readers: [CredentialRevoker, AuthReader]
+      readers: [RevocationRule, AuthReader]
       ifLost: A request that has not started is withdrawn. A user's recorded revocations stay in force.
     - name: revoke-users
       object: ZookeeperZnode
@@ -395,7 +395,7 @@
     - name: user
       object: label of a user's Secret
       meaning: The ZookeeperUser.
-      writers: [UserSecretWriter]
+      writers: [SecretContent]
       readers: [UserReconciler, OwnedObjectMetadata]
       ifLost: Written again if the Secret has its owner reference; otherwise `NameConflict`.
     - name: made-for
@@ -448,25 +448,25 @@
     - name: revocation-started
       object: user's Secret
       meaning: The last revocation that was started.
-      writers: [CredentialRevoker]
-      readers: [CredentialRevoker]
+      writers: [RevocationProgress]
+      readers: [RevocationProgress]
       ifLost: "**The current credentials are revoked** if the ZookeeperUser still has the request."
     - name: revoke-at
       object: user's Secret
       meaning: The last completed revocation.
-      writers: [CredentialRevoker]
-      readers: [CredentialRevoker]
+      writers: [RevocationProgress]
+      readers: [RevocationProgress]
       ifLost: Written again when the ACLs contain only the current logins.
     - name: revoke
       object: finalizer of a ZookeeperUser
       meaning: The deletion must revoke the credentials. A namespaced installation does not use it.
-      writers: [UserFinalizer]
+      writers: [UserWriter]
       readers: [UserReconciler]
       ifLost: Added again. **A user that is deleted before that keeps its access**, which is reported.
     - name: issued-for
       object: ZookeeperUser
       meaning: The user's UID and ensemble, and then one line for each subtree that has had it in its ACLs.
-      writers: [UserFinalizer]
+      writers: [UserWriter]
       readers: [IssuedFor]
       ifLost: >-
         Written again from the spec and the current ZookeeperZnodes. **A deletion or a change of `clusterRef` before that revokes
@@ -486,25 +486,25 @@
     - name: znode
       object: label of a znode's ConfigMap
       meaning: The ZookeeperZnode.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [ZnodeReconciler, OwnedObjectMetadata]
       ifLost: As for `user`.
     - name: owner
       object: znode's ConfigMap
       meaning: The owner of the subtree.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [ZnodeSpecResolver]
       ifLost: Taken from the spec. An owner that was replaced meanwhile gets no grace period.
     - name: former-owners
       object: znode's ConfigMap
       meaning: The previous owners, and when the access of each ends.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [ZnodeSpecResolver]
       ifLost: "Their remaining ACL entries count as not granted. They are reported, and removed only with `protect: Everything`."
     - name: granted
       object: znode's ConfigMap
       meaning: The users that have received permissions.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [ZnodeSpecResolver]
       ifLost: >-
         Taken from the spec. **A user that left the spec meanwhile keeps its access**, except with `protect: Everything`. It is
@@ -512,32 +512,32 @@
     - name: granted-below
       object: znode's ConfigMap
       meaning: The users whose permissions the operator has written below the root.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [ZnodeSpecResolver]
       ifLost: "Without `protect: Everything`, **a user that leaves the spec keeps its access below the root**. It is reported."
     - name: certificates-since
       object: znode's ConfigMap
       meaning: Since when a certificate exists for each subject that has a grant.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [CertificateHistory]
       ifLost: Starts again. The certificate of a user that was recreated before that is no longer reported.
     - name: former-users
       object: znode's ConfigMap
       meaning: The users and SASL logins that once had a grant. After an adoption, `*` stands for any user until its entries are removed.
-      writers: [ZnodeConfigMaps]
+      writers: [ZnodeConfigMap]
       readers: [AclPolicy]
       ifLost: ACL entries of deleted users are no longer recognized as those of ZookeeperUsers, and stay.
     - name: top-node
       object: znode's ConfigMap
       meaning: Whether the root znode was created or adopted.
-      writers: [ZnodeConfigMaps]
-      readers: [SubtreeSynchronizer]
+      writers: [ZnodeConfigMap]
+      readers: [ZnodeFacts]
       ifLost: Derived from `spec.adopt`. It decides only a status note, and how often the root is checked.
     - name: protect
       object: znode's ConfigMap
       meaning: The effective `spec.protect`, and whether an unset field means `Everything`.
-      writers: [ZnodeConfigMaps]
-      readers: [ZnodeSpecResolver, SubtreeSynchronizer]
+      writers: [ZnodeConfigMap]
+      readers: [ZnodeSpecResolver, ZnodeFacts]
       ifLost: "`Everything` if the status or the path's rule in the ensemble has it. Otherwise `Top`, as `Ready` reports."
     - name: deletion-check
       object: chart's extra users and znodes; label of its hooks
@@ -869,8 +869,8 @@
         until the revocation is in effect, and `readmitted` for SASL names that are usable again. The znode has up to 384 KiB of
         them. The Secrets `<name>-issued-users` and `<name>-issued-users-<number>` have the UID, login fingerprints and subtrees
         of each user that is not revoked yet.
-      writers: [RevocationStore, IssuedUsers]
-      readers: [RevocationStore, ClaimedCredentials, UserRegistry]
+      writers: [RevocationStore]
+      readers: [RevocationStore, ClaimedCredentials, Registration]
       ifLost: >-
         Each copy repairs the other if the members enforce access rules or the ensemble has a ZookeeperZnode. Otherwise revoked
         users report `RevocationsMissing`, and **an older copy of a user's Secret becomes valid again** unless the members deny it.
@@ -879,13 +879,13 @@
     - name: tenant-paths-
       object: prefix of znodes in `/zookeeper/quorate`
       meaning: The paths that a tenant keeps below a resource of the ensemble's namespace.
-      writers: [CompetingZnodes]
+      writers: [SubtreeWriter]
       readers: [CompetingZnodes]
       ifLost: Rebuilt from the ages of the resources. A tenant's resource that is younger than the outer one gets `PathTaken`.
     - name: access/subtrees
       object: znodes in `/zookeeper/quorate`
       meaning: The rule that the members enforce for the path of a ZookeeperZnode (`Open`, `Top` or `Everything`).
-      writers: [SubtreeGate]
+      writers: [SubtreeWriter]
       readers: [AccessRecords]
       ifLost: Written again for existing resources. **The open znodes of a deleted resource become accessible.**
     - name: step-published-at

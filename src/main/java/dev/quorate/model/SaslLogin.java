@@ -104,6 +104,10 @@ public record SaslLogin(
     return with(new Lifecycle(lifecycle.ownerUid(), State.REVOKED, revocationId, revoked));
   }
 
+  public SaslLogin withRevision(long next) {
+    return new SaslLogin(name, owner, next, rotationId, password, previous, lifecycle);
+  }
+
   public SaslLogin withRotationId(String id) {
     return new SaslLogin(name, owner, revision, id, password, previous, lifecycle);
   }

@@ -37,7 +37,11 @@ final class ArchitectureRules {
     "ensemble.planner",
     "ensemble.request",
     "ensemble.diagnosis",
-    "ensemble.status"
+    "ensemble.status",
+    "tenant.credential",
+    "tenant.acl",
+    "tenant.user.plan",
+    "tenant.znode.plan"
   };
 
   private final PackageTable table;
@@ -95,11 +99,24 @@ final class ArchitectureRules {
                     "java.nio.file..",
                     "java.util.concurrent..")
                 .and(not(name("io.fabric8.kubernetes.client.CustomResource")))
+                .and(not(name("io.javaoperatorsdk.operator.processing.event.ResourceID")))
                 // Inet6Address is used only as a value, without a DNS lookup.
                 .and(not(name("java.net.Inet6Address")))
                 .or(name("java.io.File"))
                 .or(name("java.util.Random")))
         .because("pure packages do no I/O, start nothing and do not log");
+  }
+
+  /** The packages of these classes also have values that the planners use. */
+  ArchRule purePackagesUseNoConnectedObjects() {
+    return noClasses()
+        .that()
+        .resideInAnyPackage(packages(PURE))
+        .should()
+        .callMethodWhere(
+            target("dev\\..*\\.(TreeSession|ObjectWriter|EnsembleCache|StatusReporter)", ".*")
+                .or(target(".*\\.EnsembleLookup", "find|findCached|isCached|client|ensembles")))
+        .because("a planner decides only from its facts");
   }
 
   ArchRule noClassReadsTheSystemClock() {
@@ -288,7 +305,9 @@ final class ArchitectureRules {
             noCyclesBelow(BASE),
             noCyclesBelow(BASE + ".ensemble"),
             noCyclesBelow(BASE + ".runtime"),
+            noCyclesBelow(BASE + ".tenant"),
             purePackagesHaveNoSideEffects(),
+            purePackagesUseNoConnectedObjects(),
             noClassReadsTheSystemClock(),
             purePackagesDoNotMeasureTime(),
             onlyEntryPointsReadTheEnvironment(),

@@ -2,10 +2,12 @@ package dev.quorate.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.local.api.rest.RequestLog;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.zookeeper.znode.AclEntry;
 import dev.quorate.zookeeper.znode.Permission;
 import io.fabric8.kubernetes.api.model.Event;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -226,6 +228,27 @@ class RemainingAccessTest extends UserZnodeTestBase {
         assertThat(deleted.mayRead("/shop/gone/own")).isFalse();
       });
     }
+  }
+
+  @Test
+  void dismissedUserCausesNoEndlessWritesOfTheConfigMap() throws Exception {
+    startApplication("quiet", "Password", "").close();
+
+    fixture.annotate(fixture.znode("shop", "quiet"), Labels.REVOKE_USERS, "former.shop");
+
+    fixture.await(() -> {
+      fixture.drainRequests();
+      var requests = new ArrayList<RequestLog.Entry>();
+      fixture.await(() -> {
+        fixture.annotate(fixture.znode("shop", "quiet"), "example.com/look", "" + requests.size());
+        fixture.drainRequests().stream()
+            .filter(entry -> entry.request().resource().equals("configmaps"))
+            .filter(entry -> entry.request().name().equals("quiet-zookeeper"))
+            .forEach(requests::add);
+        assertThat(requests).hasSizeGreaterThan(3);
+      });
+      assertThat(requests).noneMatch(RequestLog.Entry::isSuccessfulWrite);
+    });
   }
 
   /** Starts with a new fixture, whose clock has not been advanced. */

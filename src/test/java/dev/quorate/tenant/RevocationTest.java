@@ -2,24 +2,13 @@ package dev.quorate.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.api.ZookeeperUser;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
-import dev.quorate.tenant.credential.sasl.SaslLogins;
-import dev.quorate.tenant.shared.UserZnodeIndex;
-import dev.quorate.tenant.shared.revocation.RevocationStores;
-import dev.quorate.tenant.user.UserSecretWriter;
-import dev.quorate.testing.Yaml;
 import dev.quorate.zookeeper.znode.AclEntry;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.UUID;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,55 +146,6 @@ class RevocationTest extends UserZnodeTestBase {
       }
       revoke("lost", "2");
       fixture.await(() -> assertThat(fixture.userReadyText("shop", "lost")).startsWith("True"));
-    }
-  }
-
-  @Test
-  void recreatedUserDoesNotInheritPendingCredentials() {
-    var clock = InstantSource.fixed(Instant.EPOCH);
-    Supplier<String> passwords = () -> UUID.randomUUID().toString();
-    var stores = new RevocationStores(fixture.client());
-    var logins =
-        new SaslLogins(fixture.client(), stores, _ -> OptionalLong.empty(), passwords, clock);
-    var writer =
-        new UserSecretWriter(
-            fixture.client(), stores, new UserZnodeIndex(), logins, passwords, clock);
-
-    var first = writer.provide(newUser("first"), fixture.ensemble());
-
-    assertThat(first).isInstanceOf(UserSecretWriter.Result.Deferred.class);
-    assertThat(writer.provide(newUser("first"), fixture.ensemble())).isEqualTo(first);
-    assertThat(writer.provide(newUser("second"), fixture.ensemble())).isNotEqualTo(first);
-  }
-
-  private static ZookeeperUser newUser(String uid) {
-    return Yaml.parse(
-        ZookeeperUser.class,
-        """
-        metadata: {name: pending, namespace: shop, uid: %s, creationTimestamp: "1970-01-01T00:00:00Z"}
-        spec: {clusterRef: {name: zk, namespace: zoo}, type: Password}
-        """,
-        uid);
-  }
-
-  @Test
-  void revocationEndsPasswordsInTheirGracePeriodButALaterRotationKeepsOne() throws Exception {
-    try (var first = startApplication("graced", "Password", "")) {
-      fixture.rotate("shop", "graced", "1");
-      fixture.await(() -> assertThat(fixture.userReadyText("shop", "graced")).contains("until"));
-
-      revoke("graced", "1");
-
-      assertThat(first.mayRead("/shop/graced/own")).isFalse();
-      fixture.await(() ->
-          assertThat(fixture.userReadyText("shop", "graced"))
-              .startsWith("True")
-              .doesNotContain("until"));
-      try (var second = fixture.connectAs("shop", "graced")) {
-        fixture.rotate("shop", "graced", "2");
-        fixture.await(() -> assertThat(fixture.userReadyText("shop", "graced")).contains("until"));
-        assertThat(second.mayRead("/shop/graced/own")).isTrue();
-      }
     }
   }
 

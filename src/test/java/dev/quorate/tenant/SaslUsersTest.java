@@ -377,16 +377,6 @@ class SaslUsersTest {
   }
 
   @Test
-  void deletedSecretIsHandledAsARotation() {
-    var first = createOrders();
-
-    fixture.client().resource(fixture.secret("shop", "orders")).delete();
-
-    awaitOtherPassword(first);
-    assertThat(acceptedPasswords("orders.shop")).containsExactly(password("shop", "orders"), first);
-  }
-
-  @Test
   void loginOfADeletedUserIsRemovedWhileTheEnsembleIsPaused() {
     createOrders();
     fixture.cacheEnsembles(false);
@@ -541,20 +531,5 @@ class SaslUsersTest {
 
     fixture.await(() -> assertThat(entry("orders.shop")).contains("uid "));
     assertThat(acceptedPasswords("orders.shop")).containsExactly(password);
-  }
-
-  @Test
-  void publishedPasswordDoesNotExpireWhileARotationWaitsForTheMembers() {
-    var published = createOrders();
-    fixture.memberRevision.set(0);
-    fixture.rotate("shop", "orders", "1");
-    awaitReadyText("shop", "orders", "ChangingPassword");
-
-    fixture.advanceClock(Duration.ofHours(23));
-
-    fixture.await(() ->
-        assertThat(fixture.saslLogins().get("orders.shop").previous().get(published))
-            .isAfter(fixture.now().plus(Duration.ofHours(22))));
-    assertThat(password("shop", "orders")).isEqualTo(published);
   }
 }

@@ -8,11 +8,20 @@ import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.testing.ReportedStatus;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A {@link LocalCluster} with helper methods for benchmarks. Its pods run real ZooKeeper processes.
@@ -66,6 +75,29 @@ final class BenchCluster implements AutoCloseable {
   void delete(String name) {
     local.client().resources(ZookeeperCluster.class).inNamespace(NAMESPACE).withName(name).delete();
     BenchAwait.until("no pods of " + name, () -> pods(name).isEmpty());
+  }
+
+  <T extends HasMetadata>
+      NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> resources(Class<T> type) {
+    return local.client().resources(type).inNamespace(NAMESPACE);
+  }
+
+  /** Reports after each change of a ZookeeperCluster whether it is Ready. */
+  Watch watchReady(String cluster, Consumer<Boolean> listener) {
+    return resources(ZookeeperCluster.class)
+        .withName(cluster)
+        .watch(
+            new Watcher<>() {
+              @Override
+              public void eventReceived(Action action, ZookeeperCluster resource) {
+                listener.accept(ReportedStatus.of(resource).isReady());
+              }
+
+              @Override
+              public void onClose(WatcherException cause) {
+                listener.accept(false);
+              }
+            });
   }
 
   private List<Pod> pods(String cluster) {

@@ -28,6 +28,7 @@ public final class Benchmarks {
               Map.entry("server-start", ServerStartBench::new),
               Map.entry("snapshot-sync", () -> SyncGuardBench::measureSetting),
               Map.entry("sync-guard", () -> SyncGuardBench::measureGuard),
+              Map.entry("tenants", TenantBench::new),
               Map.entry("tls", TlsOverheadBench::new),
               Map.entry("tree-scan", TreeScanBench::new)));
 

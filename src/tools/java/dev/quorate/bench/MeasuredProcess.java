@@ -56,14 +56,26 @@ final class MeasuredProcess implements AutoCloseable {
     return readMegabytes(process.pid(), "RssAnon:");
   }
 
+  /** Returns the highest resident memory so far in MB, including pages of shared files. */
+  double peakMegabytes() {
+    return readMegabytes(process.pid(), "VmHWM:");
+  }
+
+  int threads() {
+    return (int) readStatus(process.pid(), "Threads:");
+  }
+
   private static double readMegabytes(long pid, String field) {
+    return readStatus(pid, field) / 1024.0;
+  }
+
+  private static long readStatus(long pid, String field) {
     return readProcFile(pid, "status")
-            .lines()
-            .filter(line -> line.startsWith(field))
-            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-            .findFirst()
-            .orElseThrow()
-        / 1024.0;
+        .lines()
+        .filter(line -> line.startsWith(field))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String readProcFile(long pid, String file) {

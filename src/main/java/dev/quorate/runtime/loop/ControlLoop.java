@@ -216,6 +216,11 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     return primaries.keys().findAny().isEmpty();
   }
 
+  /** Returns a cached resource. */
+  public Optional<P> find(ResourceID id) {
+    return primaries.get(id);
+  }
+
   /** Returns the cached resources. */
   public Stream<P> resources() {
     return primaries.list();

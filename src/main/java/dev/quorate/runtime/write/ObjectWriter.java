@@ -49,10 +49,15 @@ public record ObjectWriter(KubernetesClient client) {
         .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
   }
 
+  /** Returns the stored object. Fails with a conflict if it exists. */
+  public <T extends HasMetadata> T create(T object) {
+    return client.resource(object).create();
+  }
+
   /** Creates an object that is never updated. An existing object stays unchanged. */
   public void createIfAbsent(HasMetadata object) {
     try {
-      client.resource(object).create();
+      create(object);
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;
@@ -77,9 +82,12 @@ public record ObjectWriter(KubernetesClient client) {
     mergePatch(object, MergePatch.ifUnchanged(object).with("metadata.finalizers", remaining));
   }
 
-  /** Patches the object without reading it first, which the operator may not be permitted to do. */
-  public void mergePatch(HasMetadata object, MergePatch patch) {
-    client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
+  /**
+   * Patches the object without reading it first, which the operator may not be permitted to do.
+   * Returns the stored object.
+   */
+  public <T extends HasMetadata> T mergePatch(T object, MergePatch patch) {
+    return client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
   }
 
   /** Makes the kubelet terminate the pod when it has run longer than the deadline. */

@@ -79,6 +79,10 @@ public record DesiredSubtree(
                 userIdentities.find(name).filter(user -> user.logins().size() > 1).isPresent());
   }
 
+  public String parent() {
+    return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+  }
+
   /** Returns the paths of all ancestors except {@code /}, shortest first. */
   public List<String> ancestors() {
     return List.copyOf(ZnodeBrowser.pathAndAncestors(path).headSet(path));

@@ -48,7 +48,7 @@ public record SavedSubtreeState(
   public static SavedSubtreeState of(
       DesiredSubtree tree,
       CertificateHistory certificates,
-      Optional<RootZnodeOrigin> origin,
+      RootZnodeOrigin origin,
       ProtectionState protection,
       boolean areAclsCurrent,
       Instant now) {
@@ -69,7 +69,7 @@ public record SavedSubtreeState(
         new TreeSet<>(policy.otherUsers().grantedBelow()),
         former,
         certificates,
-        origin,
+        Optional.of(origin),
         protection);
   }
 

@@ -1,7 +1,6 @@
 package dev.quorate.tenant.acl;
 
-import dev.quorate.model.Timestamps;
-import java.time.Duration;
+import dev.quorate.tenant.credential.GracePeriod;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,9 +31,6 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
   public static final SubtreeOwnership UNKNOWN =
       new SubtreeOwnership("", Collections.emptySortedMap());
 
-  /** How long a replaced owner or login stays valid. */
-  public static final Duration GRACE_PERIOD = Duration.ofDays(1);
-
   public SubtreeOwnership {
     previousOwners = Collections.unmodifiableSortedMap(new TreeMap<>(previousOwners));
   }
@@ -63,7 +59,7 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
       all.put(owner, now);
     }
     all.remove(next);
-    all.replaceAll((_, _) -> now.plus(GRACE_PERIOD));
+    all.replaceAll((_, _) -> now.plus(GracePeriod.LENGTH));
     return new SubtreeOwnership(next, all);
   }
 
@@ -75,8 +71,8 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
    */
   public SubtreeOwnership withExpiringUnmanaged(Collection<String> users, Instant now) {
     var all = new TreeMap<>(previousOwners);
-    all.put(OTHERS, now.plus(GRACE_PERIOD));
-    users.forEach(user -> all.put(user, now.plus(GRACE_PERIOD)));
+    all.put(OTHERS, now.plus(GracePeriod.LENGTH));
+    users.forEach(user -> all.put(user, now.plus(GracePeriod.LENGTH)));
     return new SubtreeOwnership(owner, all);
   }
 
@@ -112,25 +108,5 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
     var remaining = new TreeMap<>(previousOwners);
     remaining.keySet().removeAll(expiredOwners(now));
     return new SubtreeOwnership(owner, remaining);
-  }
-
-  /** Formats names and their expiry times as one line. */
-  public static String formatExpiries(SortedMap<String, Instant> expiries) {
-    return expiries.entrySet().stream()
-        .map(entry -> entry.getValue() + "/" + entry.getKey())
-        .collect(Collectors.joining(" "));
-  }
-
-  /** Parses the output of {@link #formatExpiries} and skips invalid entries. */
-  public static SortedMap<String, Instant> parseExpiries(String text) {
-    var expiries = new TreeMap<String, Instant>();
-    for (var part : text.split(" ", -1)) {
-      int separator = part.indexOf('/');
-      if (separator > 0) {
-        Timestamps.parse(part.substring(0, separator))
-            .ifPresent(end -> expiries.put(part.substring(separator + 1), end));
-      }
-    }
-    return expiries;
   }
 }

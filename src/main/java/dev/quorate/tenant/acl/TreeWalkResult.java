@@ -2,8 +2,8 @@ package dev.quorate.tenant.acl;
 
 import dev.quorate.model.Reason;
 import dev.quorate.model.kubernetes.ConditionValue;
-import dev.quorate.tenant.acl.walk.TreeWalk;
 import dev.quorate.tenant.credential.UserIdentity;
+import dev.quorate.tenant.walk.TreeWalk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -29,11 +29,7 @@ public record UserIdentities(
     boolean hasDefaultSaslNames,
     Predicate<String> isRevoked) {
   public UserIdentities {
-    // A user with a revoked login has no login until it is reconciled again.
-    var valid = new TreeMap<>(byName);
-    valid.replaceAll((name, user) ->
-        user.logins().stream().anyMatch(isRevoked) ? UserIdentity.revoked(name) : user);
-    byName = Collections.unmodifiableSortedMap(valid);
+    byName = Collections.unmodifiableSortedMap(new TreeMap<>(byName));
     existing = Set.copyOf(existing);
     saslOwners = Map.copyOf(saslOwners);
   }
@@ -81,11 +77,12 @@ public record UserIdentities(
     if (!UserIdentity.isSasl(entry.identity())) {
       return UserIdentity.findUserName(entry).map(this::expand);
     }
-    return byName.values().stream()
+    var owner = Optional.ofNullable(saslOwners.get(entry.id()));
+    return Stream.concat(owner.flatMap(this::find).stream(), byName.values().stream())
         .filter(user -> user.logins().contains(entry.identity()))
         .map(UserIdentity::name)
         .findFirst()
-        .or(() -> Optional.ofNullable(saslOwners.get(entry.id())))
+        .or(() -> owner)
         .or(() -> Optional.of(entry.id()).filter(_ -> hasDefaultSaslNames));
   }
 

@@ -30,7 +30,7 @@ public final class ZnodePath {
    * Returns the root path of a namespace. The suffix {@code .apps} cannot cause a clash, because
    * namespace names contain no dots.
    */
-  private static String namespaceRoot(String namespace) {
+  public static String namespaceRoot(String namespace) {
     var path = "/" + namespace;
     return path.equals(RESERVED_PATH) ? path + ".apps" : path;
   }

@@ -56,6 +56,21 @@ public record CredentialIssuer(String name, Supplier<String> passwordGenerator) 
    * @param annotations a result of {@link LoginHistory#withOwnLoginsOnly}
    */
   public record CurrentSecret(Map<String, String> data, Map<String, String> annotations) {
+    /** Returns the identity that the Secret describes; empty if it never had credentials. */
+    public Optional<UserIdentity> findIdentity(String name, Instant now) {
+      var history =
+          LoginHistory.fromSecret(name, data, annotations, now)
+              .or(() -> LoginHistory.ofLostCredentials(annotations, now));
+      if (history.isPresent()) {
+        var next = pendingPassword().map(text -> UserIdentity.passwordLogin(name, text));
+        return Optional.of(history.get().withoutExpired(now).toIdentity(name, next, now));
+      }
+      boolean isRevoked =
+          !LoginHistory.subjectSuffix(annotations).isEmpty()
+              && !data.containsKey(SaslCredentials.JAAS_KEY);
+      return isRevoked ? Optional.of(UserIdentity.revoked(name)) : Optional.empty();
+    }
+
     private Optional<String> pendingPassword() {
       return SecretData.decode(data, NEXT_PASSWORD_KEY).filter(text -> !text.isBlank());
     }
@@ -68,21 +83,6 @@ public record CredentialIssuer(String name, Supplier<String> passwordGenerator) 
   /** The login that the Secret will contain. */
   private record DesiredLogin(
       LoginHistory history, Optional<String> password, String completedRotationId) {}
-
-  /** Returns the identity that the Secret describes; empty if the Secret never had credentials. */
-  public Optional<UserIdentity> findIdentity(CurrentSecret secret, Instant now) {
-    var history =
-        LoginHistory.fromSecret(name, secret.data(), secret.annotations(), now)
-            .or(() -> LoginHistory.ofLostCredentials(secret.annotations(), now));
-    if (history.isPresent()) {
-      var next = secret.pendingPassword().map(text -> UserIdentity.passwordLogin(name, text));
-      return Optional.of(history.get().withoutExpired(now).toIdentity(name, next, now));
-    }
-    boolean isRevoked =
-        !LoginHistory.subjectSuffix(secret.annotations()).isEmpty()
-            && !secret.data().containsKey(SaslCredentials.JAAS_KEY);
-    return isRevoked ? Optional.of(UserIdentity.revoked(name)) : Optional.empty();
-  }
 
   /**
    * Returns the credentials that the Secret should contain, advancing a rotation if possible.

@@ -9,7 +9,6 @@ import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.model.kubernetes.SecretData;
-import dev.quorate.tenant.acl.SubtreeOwnership;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -59,7 +58,7 @@ public record IssuedCredentials(
     var end =
         Timestamps.parse(annotations.get(Labels.PASSWORD_CHANGED_AT))
             .filter(_ -> !userIdentity.isSettled())
-            .map(changedAt -> changedAt.plus(SubtreeOwnership.GRACE_PERIOD));
+            .map(changedAt -> changedAt.plus(GracePeriod.LENGTH));
     return new IssuedCredentials(
         userIdentity, data, annotations, end.or(() -> previousValidUntil), condition);
   }

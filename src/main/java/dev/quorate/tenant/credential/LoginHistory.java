@@ -5,7 +5,6 @@ import dev.quorate.model.Timestamps;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.model.kubernetes.SecretData;
-import dev.quorate.tenant.acl.SubtreeOwnership;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
@@ -31,7 +29,7 @@ import java.util.function.Predicate;
 public record LoginHistory(
     String current, Instant changedAt, SortedMap<String, Instant> previous, String subjectSuffix) {
   public LoginHistory {
-    previous = Collections.unmodifiableSortedMap(UserIdentity.limitPreviousLogins(previous));
+    previous = Collections.unmodifiableSortedMap(GracePeriod.limit(previous));
   }
 
   /**
@@ -49,10 +47,6 @@ public record LoginHistory(
       checked.remove(Labels.LOGIN);
     }
     return checked;
-  }
-
-  public static String newSubjectSuffix() {
-    return "_" + UUID.randomUUID().toString().substring(0, 8);
   }
 
   /** Returns the annotations of a Secret whose logins have ended. */
@@ -135,14 +129,12 @@ public record LoginHistory(
       String login, Map<String, String> annotations, Predicate<String> isOwn, Instant now) {
     var changedAt = Collections.min(List.of(parseChangedAt(annotations), now));
     var previous =
-        new TreeMap<>(
-            SubtreeOwnership.parseExpiries(annotations.getOrDefault(Labels.FORMER_LOGINS, "")));
+        new TreeMap<>(GracePeriod.parse(annotations.getOrDefault(Labels.FORMER_LOGINS, "")));
     Optional.ofNullable(annotations.get(Labels.FORMER_DIGEST))
         .filter(digest -> !digest.isEmpty())
-        .ifPresent(digest ->
-            previous.put("digest:" + digest, changedAt.plus(SubtreeOwnership.GRACE_PERIOD)));
+        .ifPresent(digest -> previous.put("digest:" + digest, changedAt.plus(GracePeriod.LENGTH)));
     previous.keySet().removeIf(isOwn.negate());
-    var latest = now.plus(SubtreeOwnership.GRACE_PERIOD);
+    var latest = now.plus(GracePeriod.LENGTH);
     previous.replaceAll((_, end) -> end.isAfter(latest) ? latest : end);
     return new LoginHistory(login, changedAt, previous, subjectSuffix(annotations));
   }
@@ -158,7 +150,7 @@ public record LoginHistory(
       return this;
     }
     var all = new TreeMap<>(previous);
-    all.put(current, now.plus(SubtreeOwnership.GRACE_PERIOD));
+    all.put(current, now.plus(GracePeriod.LENGTH));
     all.remove(login);
     return new LoginHistory(login, now, all, subjectSuffix);
   }
@@ -198,7 +190,7 @@ public record LoginHistory(
         !subjectSuffix.isEmpty()
             || (next.isEmpty()
                 && previous.isEmpty()
-                && changedAt.plus(SubtreeOwnership.GRACE_PERIOD).isBefore(now));
+                && changedAt.plus(GracePeriod.LENGTH).isBefore(now));
     return new UserIdentity(name, current, ids, isSettled);
   }
 
@@ -206,7 +198,7 @@ public record LoginHistory(
     var annotations = new TreeMap<String, String>();
     annotations.put(Labels.LOGIN, current);
     annotations.put(Labels.PASSWORD_CHANGED_AT, changedAt.toString());
-    annotations.put(Labels.FORMER_LOGINS, SubtreeOwnership.formatExpiries(previous));
+    annotations.put(Labels.FORMER_LOGINS, GracePeriod.format(previous));
     if (!subjectSuffix.isEmpty()) {
       annotations.put(Labels.SUBJECT_SUFFIX, subjectSuffix);
     }

@@ -38,7 +38,24 @@ public record SaslCredentials(
     return UserIdentity.saslLogin(aclName);
   }
 
-  public Map<String, String> toSecretData() {
+  /**
+   * Returns whether the data of a user's Secret has this login and password. The JAAS file counts,
+   * because a user may have edited only the password key.
+   */
+  public static boolean isPublished(String login, String password, Map<String, String> data) {
+    return secretData(login, Optional.of(password)).get(JAAS_KEY).equals(data.get(JAAS_KEY));
+  }
+
+  /** Like {@link #isPublished}, also for a Kerberos principal. */
+  public boolean isPublishedIn(Map<String, String> data) {
+    return toSecretData().get(JAAS_KEY).equals(data.get(JAAS_KEY));
+  }
+
+  Map<String, String> toSecretData() {
+    return secretData(login, password);
+  }
+
+  private static Map<String, String> secretData(String login, Optional<String> password) {
     var entries = new TreeMap<>(Map.of(ResourceKeys.USERNAME, login));
     if (password.isPresent()) {
       entries.put(ResourceKeys.PASSWORD, password.get());

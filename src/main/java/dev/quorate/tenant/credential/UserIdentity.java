@@ -4,17 +4,14 @@ import dev.quorate.api.UserType;
 import dev.quorate.model.PasswordDigest;
 import dev.quorate.zookeeper.znode.AclEntry;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -40,12 +37,16 @@ public record UserIdentity(
   private static final Pattern NAME =
       Pattern.compile("[a-z0-9][-.a-z0-9]{0,62}[.~][a-z0-9][-a-z0-9]{0,62}");
   private static final String REVOKED_DIGEST = ":revoked";
-  private static final int MAX_PREVIOUS_LOGINS = 10;
   private static final int MAX_COMMON_NAME_LENGTH = 64;
   private static final int MAX_ABBREVIATION_LENGTH = 55;
 
   public UserIdentity {
     logins = Collections.unmodifiableSortedSet(new TreeSet<>(logins));
+  }
+
+  /** Returns a random suffix, which distinguishes new certificates from revoked ones. */
+  public static String newSubjectSuffix() {
+    return "_" + UUID.randomUUID().toString().substring(0, 8);
   }
 
   /** Returns the name that identifies a user in certificates and in password authentication. */
@@ -82,25 +83,16 @@ public record UserIdentity(
     return equals(revoked(name));
   }
 
+  /** Returns the logins that a revocation ends for good. A SASL name can be used again. */
+  public List<String> revocableLogins() {
+    return isRevoked() ? List.of() : logins.stream().filter(login -> !isSasl(login)).toList();
+  }
+
   /** Returns whether this is a well-formed password or certificate login of the named user. */
   public static boolean isLoginOf(String name, String login) {
     return login.matches(Pattern.quote(DIGEST_SCHEME + ":" + name + ":") + "[A-Za-z0-9+/=]{1,28}")
         || List.of(certificateLogin(name), certificateLogin(abbreviate(name)))
             .contains(SUBJECT_SUFFIX.matcher(login).replaceFirst(""));
-  }
-
-  /**
-   * Limits the previous logins or passwords of a user to those that expire last, because they take
-   * space in objects that other tenants use too.
-   */
-  public static SortedMap<String, Instant> limitPreviousLogins(
-      SortedMap<String, Instant> expiries) {
-    var newest = new TreeMap<String, Instant>();
-    expiries.entrySet().stream()
-        .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
-        .limit(MAX_PREVIOUS_LOGINS)
-        .forEach(entry -> newest.put(entry.getKey(), entry.getValue()));
-    return newest;
   }
 
   /** Returns the common name of a user's certificate, whose length RFC 5280 limits. */

@@ -3,8 +3,12 @@ package dev.quorate.tenant.shared;
 import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.tenant.acl.PathRules;
 import dev.quorate.tenant.acl.SubtreeRule;
+import dev.quorate.tenant.credential.revocation.Denials;
+import dev.quorate.tenant.credential.revocation.Revocations;
 import dev.quorate.zookeeper.session.RequestFailedException;
 import dev.quorate.zookeeper.znode.ZnodeBrowser;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +35,19 @@ import java.util.TreeMap;
 public record AccessRecords(OperatorZnodes znodes) {
   private static final String SUBTREES = RecordKeys.SUBTREES;
   private static final String REVOKED = "access/revoked";
+
+  /** Returns the paths that tenants keep below a path of the ensemble's namespace, if recorded. */
+  public Optional<List<String>> findKeptPaths(String path) throws RequestFailedException {
+    return znodes.read(keptPathsName(path)).map(text -> text.lines().toList());
+  }
+
+  public void setKeptPaths(String path, List<String> kept) throws RequestFailedException {
+    znodes.write(keptPathsName(path), String.join("\n", kept));
+  }
+
+  private static String keptPathsName(String path) {
+    return RecordKeys.TENANT_PATHS + URLEncoder.encode(path, StandardCharsets.UTF_8);
+  }
 
   /** Returns the rule for exactly this path. */
   public Optional<SubtreeRule> findRule(String path) throws RequestFailedException {
@@ -102,6 +119,36 @@ public record AccessRecords(OperatorZnodes znodes) {
     for (var siblings : byParent.values()) {
       znodes.writeSiblings(siblings);
     }
+  }
+
+  /**
+   * Makes the access records follow the record of revocations. That record may be incomplete or an
+   * older copy, so only a readmission that is newer than a denial removes it.
+   *
+   * @param existing the fingerprints that have an access record
+   */
+  public Denials apply(Revocations record, Set<String> existing) throws RequestFailedException {
+    var revoked = record.deniedSince();
+    var missing = new TreeMap<>(revoked);
+    missing.keySet().removeIf(existing::contains);
+    denyAll(missing);
+    var denied = new HashSet<>(existing);
+    denied.addAll(missing.keySet());
+    for (var readmission : record.readmittedAt().entrySet()) {
+      var fingerprint = readmission.getKey();
+      if (!existing.contains(fingerprint)) {
+        continue;
+      }
+      long since = deniedSince(fingerprint);
+      var again = revoked.get(fingerprint);
+      if (again == null && since <= readmission.getValue()) {
+        readmit(fingerprint);
+        denied.remove(fingerprint);
+      } else if (again != null && since < again) {
+        deny(fingerprint, again);
+      }
+    }
+    return new Denials(denied, record);
   }
 
   /** Returns the fingerprints of all denied logins. */

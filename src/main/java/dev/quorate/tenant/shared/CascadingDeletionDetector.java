@@ -1,12 +1,14 @@
 package dev.quorate.tenant.shared;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
+import dev.quorate.tenant.credential.revocation.DepartureCause;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,6 +20,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Distinguishes the deliberate deletion of a user or znode from one caused by deleting its CRD, its
@@ -26,6 +30,11 @@ import java.util.stream.Stream;
  * needs no permission to read CRDs or namespaces, which a namespaced installation does not have.
  */
 public record CascadingDeletionDetector(KubernetesClient client) {
+  private static final Logger LOG = LoggerFactory.getLogger(CascadingDeletionDetector.class);
+
+  /** How long the cached state of a deleted user counts as proof if it cannot be read again. */
+  private static final Duration CACHE_TRUST = Duration.ofMinutes(1);
+
   /** API servers update their discovery information asynchronously. */
   public static final Duration DISCOVERY_DELAY = Duration.ofSeconds(2);
 
@@ -64,8 +73,52 @@ public record CascadingDeletionDetector(KubernetesClient client) {
         : Optional.empty();
   }
 
-  /** Like {@link #findCascadeCause}, but the deletion of a namespace counts as deliberate. */
-  public Optional<String> findDeletedCrdOrCluster(HasMetadata resource, ResourceID cluster) {
+  /**
+   * Returns why a user that is deleted or has a new ensemble leaves the previous one.
+   *
+   * @throws KubernetesClientException if the cause cannot be determined
+   */
+  public DepartureCause findDepartureCause(ZookeeperUser user, ResourceID cluster, Instant now) {
+    if (user.isMarkedForDeletion() && isTooRecent(user, now)) {
+      return DepartureCause.UNKNOWN;
+    }
+    if (isCascade(user, cluster)) {
+      return DepartureCause.CASCADE;
+    }
+    // This check comes second, because a CRD can be recreated only when its resources are gone.
+    return isCurrent(user, now) ? DepartureCause.DELIBERATE : DepartureCause.UNKNOWN;
+  }
+
+  /** The deletion of a user's namespace counts as deliberate. */
+  public boolean isCascade(ZookeeperUser user, ResourceID cluster) {
+    var cause = findDeletedCrdOrCluster(user, cluster);
+    cause.ifPresent(text -> LOG.info("the credentials are not revoked, because {}", text));
+    return cause.isPresent();
+  }
+
+  /**
+   * The cache may show a resource that has changed or is gone. A namespaced installation cannot
+   * check that after the deletion of the namespace, which takes its permissions away.
+   */
+  private boolean isCurrent(ZookeeperUser user, Instant now) {
+    var metadata = user.getMetadata();
+    try {
+      var users = client.resources(ZookeeperUser.class).inNamespace(metadata.getNamespace());
+      return users.withField("metadata.name", metadata.getName()).list().getItems().stream()
+          .anyMatch(live ->
+              live.getMetadata().getResourceVersion().equals(metadata.getResourceVersion()));
+    } catch (KubernetesClientException e) {
+      boolean wasJustDeleted =
+          user.isMarkedForDeletion()
+              && Instant.parse(metadata.getDeletionTimestamp()).plus(CACHE_TRUST).isAfter(now);
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN && wasJustDeleted) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  private Optional<String> findDeletedCrdOrCluster(HasMetadata resource, ResourceID cluster) {
     if (isCrdDeleted(resource)) {
       return Optional.of("the %s CRD is being deleted".formatted(resource.getKind()));
     }

@@ -5,15 +5,13 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.zookeeper.session.RequestFailedException;
-import dev.quorate.zookeeper.znode.TreeSession;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Finds out whether the operator can change ACLs while a new superuser password waits for a rolling
  * restart. It can unless the password changed while no operator was running.
  */
-public record SuperuserCheck(Function<CachedEnsemble, TreeSession> sessionFactory) {
+public record SuperuserCheck(SessionPool sessions) {
   /** Returns why ACLs cannot change. Opens no session if all members have the current password. */
   public Optional<ConditionValue> findBlocker(CachedEnsemble ensemble) {
     if (!ensemble.running().hasPreviousSuperuserPassword() || !isRefused(ensemble)) {
@@ -33,7 +31,7 @@ public record SuperuserCheck(Function<CachedEnsemble, TreeSession> sessionFactor
   }
 
   private boolean isRefused(CachedEnsemble ensemble) {
-    try (var session = sessionFactory.apply(ensemble)) {
+    try (var session = sessions.shared(ensemble)) {
       return !session.isSuperuser();
     } catch (RequestFailedException _) {
       // The ZookeeperCluster reports members that do not answer.

@@ -14,7 +14,7 @@ import dev.quorate.tenant.acl.ZnodePath;
 import dev.quorate.tenant.shared.AccessRecords;
 import dev.quorate.tenant.shared.CascadingDeletionDetector;
 import dev.quorate.tenant.shared.OperatorZnodes;
-import dev.quorate.tenant.shared.UserZnodeIndex;
+import dev.quorate.tenant.shared.SessionPool;
 import dev.quorate.tenant.znode.plan.CompetingZnodes;
 import dev.quorate.zookeeper.session.RequestFailedException;
 import dev.quorate.zookeeper.znode.TreeQuota;
@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +32,7 @@ import org.slf4j.LoggerFactory;
  * cleanup is needed, and only after the path was provisioned. It does not prove that the resource
  * owns the path, because anyone can write a finalizer into a manifest.
  */
-public record ZnodeFinalizer(
-    Function<CachedEnsemble, TreeSession> sessionFactory, UserZnodeIndex index) {
+record ZnodeFinalizer(ZnodeObserver observer, SessionPool sessions) {
   private static final Logger LOG = LoggerFactory.getLogger(ZnodeFinalizer.class);
 
   static boolean deletesData(ZookeeperZnode znode) {
@@ -131,8 +129,7 @@ public record ZnodeFinalizer(
       throws RequestFailedException {
     return !competitors.isOverridden()
         && ZnodePath.validate(znode, competitors.clusterNamespace()).isEmpty()
-        && !(competitors.isTenant(znode)
-            && SubtreeProvisioner.hasUnmanagedRoot(session, ZnodePath.of(znode)));
+        && !ZnodeObserver.hasUnmanagedTop(competitors, session);
   }
 
   private static boolean isDeliberate(ZookeeperZnode znode, KubernetesClient client) {
@@ -164,8 +161,8 @@ public record ZnodeFinalizer(
     if (!ZnodePath.wasProvisioned(znode)) {
       return Optional.empty();
     }
-    try (var session = sessionFactory.apply(ensemble)) {
-      var competitors = CompetingZnodes.of(znode, ensemble, index, session);
+    try (var session = sessions.exclusive(ensemble)) {
+      var competitors = observer.readCompetitors(znode, ensemble, session);
       if (!ownsItsPath(znode, competitors, session) || competitors.hasSuccessor()) {
         return Optional.empty();
       }
@@ -178,7 +175,7 @@ public record ZnodeFinalizer(
         }
         session.deleteRecursively(path);
         new AccessRecords(new OperatorZnodes(session)).deleteRules(path);
-        index.removeErasedZnode(znode);
+        observer.index().removeErasedZnode(znode);
       }
       TreeQuota.removeIfManaged(session, path);
       return Optional.empty();

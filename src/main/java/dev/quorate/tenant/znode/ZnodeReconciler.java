@@ -1,248 +1,294 @@
 package dev.quorate.tenant.znode;
 
 import static dev.quorate.runtime.resource.ResourceRequeueDelays.requeueAfter;
+import static dev.quorate.tenant.znode.ZnodeStatusWriter.conditionsOf;
 
-import dev.quorate.api.Condition;
-import dev.quorate.api.ZnodeProtection;
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.api.ZookeeperZnodeStatus;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.Reason;
+import dev.quorate.model.kubernetes.ClusterEvent;
 import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
+import dev.quorate.tenant.acl.SubtreeEntry;
+import dev.quorate.tenant.acl.UserReferences;
 import dev.quorate.tenant.acl.ZnodePath;
+import dev.quorate.tenant.credential.UserIdentity;
 import dev.quorate.tenant.shared.CascadingDeletionDetector;
+import dev.quorate.tenant.shared.OperatorZnodes;
+import dev.quorate.tenant.shared.SessionPool;
 import dev.quorate.tenant.shared.SuperuserCheck;
-import dev.quorate.tenant.znode.SubtreeSynchronizer.Result;
+import dev.quorate.tenant.shared.UserZnodeIndex;
+import dev.quorate.tenant.shared.revocation.RevocationStores;
+import dev.quorate.tenant.walk.TreeWalkScheduler;
+import dev.quorate.tenant.znode.plan.ZnodeFacts;
+import dev.quorate.tenant.znode.plan.ZnodePlan;
+import dev.quorate.tenant.znode.plan.ZnodePlanner;
+import dev.quorate.tenant.znode.plan.ZnodeReport;
+import dev.quorate.tenant.znode.plan.ZnodeStatusRule;
 import dev.quorate.zookeeper.session.RequestFailedException;
+import dev.quorate.zookeeper.znode.TreeSession;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Reconciles ZookeeperZnode resources. Each one gets a znode path in the ensemble with ACLs and a
- * quota, and a ConfigMap with connection details.
+ * quota, and a ConfigMap with connection details. A reconciliation observes, plans, writes and
+ * reports.
+ *
+ * <p>If it cannot get that far, one rule decides about the status. A cause that ends by itself,
+ * such as a pause or a failed request, leaves a status that is still true: applications can use the
+ * path meanwhile. Every other cause is reported, and so is the loss of the ConfigMap or of a user.
  */
 @ControllerConfiguration(
     name = "zookeeperznode",
     fieldManager = Labels.MANAGER,
     triggerReconcilerOnAllEvents = true)
-public record ZnodeReconciler(
-    EnsembleLookup ensembles,
-    SubtreeSynchronizer synchronizer,
-    ZnodeFinalizer finalizer,
-    SuperuserCheck superuser,
-    StatusReporter statusReporter,
-    InstantSource clock)
-    implements Reconciler<ZookeeperZnode> {
-  private static final String PROTECTED = "Protected";
+public final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
+
+  private final EnsembleLookup ensembles;
+  private final RevocationStores stores;
+  private final UserZnodeIndex index;
+  private final TreeWalkScheduler scheduler;
+  private final SessionPool sessions;
+  private final InstantSource clock;
+  private final ZnodeObserver observer;
+  private final ZnodeStatusWriter status;
+
+  public ZnodeReconciler(
+      EnsembleLookup ensembles,
+      RevocationStores stores,
+      UserZnodeIndex index,
+      TreeWalkScheduler scheduler,
+      SessionPool sessions,
+      StatusReporter reporter,
+      InstantSource clock) {
+    this.ensembles = ensembles;
+    this.stores = stores;
+    this.index = index;
+    this.scheduler = scheduler;
+    this.sessions = sessions;
+    this.clock = clock;
+    observer = new ZnodeObserver(ensembles.client(), index, clock);
+    status = new ZnodeStatusWriter(reporter, index, clock);
+  }
 
   @Override
   public UpdateControl<ZookeeperZnode> reconcile(
       ZookeeperZnode znode, Context<ZookeeperZnode> context) {
-    if (znode.getSpec() == null || context.isPrimaryResourceDeleted()) {
+    if (znode.getSpec() == null
+        || context.isPrimaryResourceDeleted()
+        || (znode.isMarkedForDeletion() && !znode.hasFinalizer(Labels.ZNODE_FINALIZER))) {
       return UpdateControl.noUpdate();
     }
-    if (znode.isMarkedForDeletion()) {
-      return finalizeDeletion(znode, context);
+    var lookup = ensembles.find(znode, znode.getSpec().clusterRef());
+    if (znode.isMarkedForDeletion()
+        && !(lookup instanceof EnsembleLookup.Result.OtherInstallation)) {
+      return finalizeDeletion(znode, lookup, context);
     }
-    return switch (ensembles.find(znode, znode.getSpec().clusterRef())) {
+    return switch (lookup) {
       case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
-          superuser
-              .findBlocker(ensemble)
-              .map(blocker -> reject(znode, blocker, context))
-              .orElseGet(() -> synchronize(znode, ensemble, context));
-      case EnsembleLookup.Result.Paused(ConditionValue condition) ->
-          reportLostConfigMap(znode, condition, context)
-              .or(() -> reportDeletedUser(znode, condition, context))
-              .orElseGet(() -> keepStatusIfCurrent(znode, condition, context));
-      case EnsembleLookup.Result.NotReady(ConditionValue condition)
-          when !ensembles.isCached(znode, znode.getSpec().clusterRef()) ->
-          keepStatusIfCurrent(znode, condition, context);
-
-      case EnsembleLookup.Result.Denied(ConditionValue condition) -> {
-        synchronizer.recordAccessDenied(znode);
-        yield reject(znode, condition, context);
+          synchronize(znode, ensemble, context);
+      case EnsembleLookup.Result.Paused(ConditionValue cause) -> {
+        var loss = findLostConfigMap(znode, cause, context).or(() -> findDeletedUser(znode, cause));
+        yield waitFor(znode, loss.orElse(cause), loss.isEmpty() && isStatusCurrent(znode), context);
       }
-      case EnsembleLookup.Result.Unavailable cause -> reject(znode, cause.condition(), context);
+      case EnsembleLookup.Result.NotReady(ConditionValue cause) -> {
+        boolean isStarting = !ensembles.isCached(znode, znode.getSpec().clusterRef());
+        yield waitFor(znode, cause, isStarting && isStatusCurrent(znode), context);
+      }
+      case EnsembleLookup.Result.Denied(ConditionValue cause) -> {
+        markAsRejected(znode);
+        yield reportBlocked(znode, cause, context);
+      }
+      case EnsembleLookup.Result.NotFound(ConditionValue cause) ->
+          reportBlocked(znode, cause, context);
       case EnsembleLookup.Result.OtherInstallation _ ->
           requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     };
   }
 
-  /**
-   * Handles a deletion. While the deletion is blocked, the subtree is still maintained, so that its
-   * users can rotate their credentials.
-   */
-  private UpdateControl<ZookeeperZnode> finalizeDeletion(
-      ZookeeperZnode znode, Context<ZookeeperZnode> context) {
-    if (!znode.hasFinalizer(Labels.ZNODE_FINALIZER)) {
-      return UpdateControl.noUpdate();
+  private UpdateControl<ZookeeperZnode> synchronize(
+      ZookeeperZnode znode, CachedEnsemble ensemble, Context<ZookeeperZnode> context) {
+    var blocker = new SuperuserCheck(sessions).findBlocker(ensemble);
+    if (blocker.isPresent()) {
+      return reportBlocked(znode, blocker.get(), context);
     }
+    try (var session = sessions.shared(ensemble)) {
+      var facts = observe(znode, ensemble, session);
+      return execute(new ZnodePlanner(facts).plan(), facts, session, context);
+    } catch (RequestFailedException e) {
+      if (e.isRejected()) {
+        return reportBlocked(
+            znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
+      }
+      var cause =
+          ConditionValue.ofFalse(
+              Reason.WAITING_FOR_CLUSTER, "a request to the ensemble failed: " + e.getMessage());
+      var loss = findLostConfigMap(znode, cause, context);
+      boolean isReady =
+          StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration());
+      return waitFor(znode, loss.orElse(cause), loss.isEmpty() && isReady, context);
+    }
+  }
+
+  /** The record of revocations and its copy in the ensemble first repair each other. */
+  private ZnodeFacts observe(ZookeeperZnode znode, CachedEnsemble ensemble, TreeSession session)
+      throws RequestFailedException {
+    var store = stores.of(ensemble);
+    var repaired = new ArrayList<String>();
+    var revocations = store.synchronize(new OperatorZnodes(session), repaired::add);
+    if (!repaired.isEmpty()) {
+      repaired.stream().map(UserIdentity::toResourceId).forEach(index.resources()::requeueUser);
+      var text =
+          "Secret %s was missing or outdated; the operator restored it from the ensemble's data"
+              .formatted(store.secretName());
+      status.publish(znode, ClusterEvent.of(Reason.REVOCATIONS_MISSING, text));
+    }
+    return observer.observe(znode, ensemble, session, revocations);
+  }
+
+  private UpdateControl<ZookeeperZnode> execute(
+      ZnodePlan plan, ZnodeFacts facts, TreeSession session, Context<ZookeeperZnode> context)
+      throws RequestFailedException {
+    var znode = facts.znode();
+    var writer =
+        new SubtreeWriter(
+            new SubtreeWriter.Dependencies(observer, index, scheduler, sessions), facts, session);
+    var rule = new ZnodeStatusRule(facts);
+    return switch (plan) {
+      case ZnodePlan.Wait(ConditionValue cause) ->
+          isNew(znode)
+              ? requeueAfter(ResourceRequeueDelays.SOON)
+              : waitFor(znode, cause, isStatusCurrent(znode), context);
+      case ZnodePlan.Reject(ConditionValue cause) -> {
+        markAsRejected(znode);
+        yield report(znode, ZnodeReport.blocked(cause, false), context);
+      }
+      case ZnodePlan.Preserve preserve ->
+          reportProvisioned(znode, rule.preserved(preserve, writer.preserve(preserve)), context);
+      case ZnodePlan.Apply apply ->
+          writer
+              .apply(apply)
+              .map(subtree -> reportProvisioned(znode, rule.applied(apply, subtree), context))
+              .orElseGet(() -> requeueAfter(ResourceRequeueDelays.SOON));
+    };
+  }
+
+  /** While a deletion waits, the subtree is still maintained, so that its users can rotate. */
+  private UpdateControl<ZookeeperZnode> finalizeDeletion(
+      ZookeeperZnode znode, EnsembleLookup.Result lookup, Context<ZookeeperZnode> context) {
     if (ZnodeFinalizer.deletesData(znode)
         && CascadingDeletionDetector.isTooRecent(znode, clock.instant())) {
       return requeueAfter(ResourceRequeueDelays.SOON);
     }
-    var lookup = ensembles.find(znode, znode.getSpec().clusterRef());
-    if (lookup instanceof EnsembleLookup.Result.OtherInstallation) {
-      return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
+    var blocker = new ZnodeFinalizer(observer, sessions).cleanUpAndRelease(znode, lookup, context);
+    if (blocker.isEmpty()) {
+      return UpdateControl.noUpdate();
     }
-    return finalizer
-        .cleanUpAndRelease(znode, lookup, context)
-        .map(condition ->
-            lookup instanceof EnsembleLookup.Result.Found(CachedEnsemble ensemble)
-                ? report(znode, synchronizer.reject(znode, ensemble, condition), context)
-                : reject(znode, condition, context))
-        .orElseGet(UpdateControl::noUpdate);
+    if (lookup instanceof EnsembleLookup.Result.Found(CachedEnsemble ensemble)) {
+      try (var session = sessions.shared(ensemble)) {
+        var facts = observe(znode, ensemble, session);
+        return execute(new ZnodePlanner(facts).reject(blocker.get()), facts, session, context);
+      } catch (RequestFailedException _) {
+        // The next reconciliation retries the update. The deletion still waits for the same reason.
+      }
+    }
+    return reportBlocked(znode, blocker.get(), context);
   }
 
-  private UpdateControl<ZookeeperZnode> synchronize(
-      ZookeeperZnode znode, CachedEnsemble ensemble, Context<ZookeeperZnode> context) {
-    try {
-      var result = synchronizer.synchronize(znode, ensemble);
-      if (result.isPremature()) {
-        return isRecentlyCreated(znode)
-            ? requeueAfter(result.requeueDelay())
-            : keepStatusIfCurrent(znode, result.ready(), context);
-      }
-      if (result.isProvisioned()) {
-        ZnodeFinalizer.updateFinalizer(znode, context);
-      }
-      return report(znode, result, context);
-    } catch (RequestFailedException e) {
-      if (e.isRejected()) {
-        return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
-      }
-      var failure =
-          ConditionValue.ofFalse(
-              Reason.WAITING_FOR_CLUSTER, "a request to the ensemble failed: " + e.getMessage());
-      return reportLostConfigMap(znode, failure, context)
-          .orElseGet(() ->
-              wasReady(znode)
-                  ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
-                  : reject(znode, failure, context));
-    }
+  /** A resource without a path must not delay the password rotation of the users that it names. */
+  private void markAsRejected(ZookeeperZnode znode) {
+    scheduler.stop(ResourceID.fromResource(znode));
+    index.putSubtree(znode, SubtreeEntry.NONE);
   }
 
-  /** Returns empty unless the ConfigMap of a provisioned subtree was deleted. */
-  private Optional<UpdateControl<ZookeeperZnode>> reportLostConfigMap(
-      ZookeeperZnode znode, ConditionValue blocker, Context<ZookeeperZnode> context) {
+  /** Drops what is in memory about a deleted resource. */
+  public void forget(ResourceID znode) {
+    scheduler.stop(znode);
+    status.forget(znode);
+    index.removeZnode(znode, clock.instant());
+  }
+
+  private Optional<ConditionValue> findLostConfigMap(
+      ZookeeperZnode znode, ConditionValue cause, Context<ZookeeperZnode> context) {
     boolean isLost =
         ZnodePath.wasProvisioned(znode)
             && context.getSecondaryResources(ConfigMap.class).isEmpty()
-            && synchronizer.configMaps().read(znode).configMap() == null;
+            && observer.readConfigMap(znode).current().isEmpty();
     return isLost
-        ? Optional.of(
-            reject(
-                znode, OwnedObjectMetadata.withMissingObject("ConfigMap", znode, blocker), context))
+        ? Optional.of(OwnedObjectMetadata.withMissingObject("ConfigMap", znode, cause))
         : Optional.empty();
   }
 
   /** The ACLs of a paused ensemble do not change, even if the deletion has revoked the user. */
-  private Optional<UpdateControl<ZookeeperZnode>> reportDeletedUser(
-      ZookeeperZnode znode, ConditionValue blocker, Context<ZookeeperZnode> context) {
-    return synchronizer
-        .index()
-        .findDeletedUser(znode)
-        .filter(_ -> ZnodePath.wasProvisioned(znode))
+  private Optional<ConditionValue> findDeletedUser(ZookeeperZnode znode, ConditionValue cause) {
+    if (!ZnodePath.wasProvisioned(znode)) {
+      return Optional.empty();
+    }
+    return UserReferences.all(znode).stream()
+        .filter(index.resources()::isDeleted)
         .map(user ->
             "ZookeeperUser %s does not exist, but its credentials may still work: %s"
-                .formatted(EnsembleLookup.format(user), blocker.message()))
-        .map(text -> reject(znode, ConditionValue.ofFalse(Reason.USER_MISSING, text), context));
+                .formatted(EnsembleLookup.format(user), cause.message()))
+        .map(text -> ConditionValue.ofFalse(Reason.USER_MISSING, text))
+        .findFirst();
   }
 
   /** The users that a new resource names are often applied together with it. */
-  private boolean isRecentlyCreated(ZookeeperZnode znode) {
+  private boolean isNew(ZookeeperZnode znode) {
     var created = Instant.parse(znode.getMetadata().getCreationTimestamp());
     return clock.instant().isBefore(created.plus(ResourceRequeueDelays.WHILE_WAITING));
   }
 
-  /**
-   * A provisioned subtree stays ready if a session fails. The ZookeeperCluster reports problems of
-   * the ensemble.
-   */
-  private static boolean wasReady(ZookeeperZnode znode) {
-    return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration());
-  }
-
-  private static List<Condition> conditionsOf(ZookeeperZnode znode) {
-    return znode.getStatus() == null ? null : znode.getStatus().conditions();
-  }
-
-  /** Reports that the resource is not ready. A path that was provisioned stays provisioned. */
-  private UpdateControl<ZookeeperZnode> reject(
-      ZookeeperZnode znode, ConditionValue condition, Context<ZookeeperZnode> context) {
-    return report(znode, Result.rejected(condition, ZnodePath.wasProvisioned(znode)), context);
-  }
-
-  /**
-   * Keeps a status for the current generation, which stays valid after an operator restart until
-   * more is known.
-   */
-  private UpdateControl<ZookeeperZnode> keepStatusIfCurrent(
-      ZookeeperZnode znode, ConditionValue condition, Context<ZookeeperZnode> context) {
+  private static boolean isStatusCurrent(ZookeeperZnode znode) {
     return StatusConditions.hasObservedGeneration(
-            conditionsOf(znode), znode.getMetadata().getGeneration())
+        conditionsOf(znode), znode.getMetadata().getGeneration());
+  }
+
+  private UpdateControl<ZookeeperZnode> waitFor(
+      ZookeeperZnode znode,
+      ConditionValue cause,
+      boolean isStatusTrue,
+      Context<ZookeeperZnode> context) {
+    return isStatusTrue
         ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
-        : reject(znode, condition, context);
+        : reportBlocked(znode, cause, context);
+  }
+
+  /** A path that was provisioned stays provisioned. */
+  private UpdateControl<ZookeeperZnode> reportBlocked(
+      ZookeeperZnode znode, ConditionValue cause, Context<ZookeeperZnode> context) {
+    return report(znode, ZnodeReport.blocked(cause, ZnodePath.wasProvisioned(znode)), context);
+  }
+
+  private UpdateControl<ZookeeperZnode> reportProvisioned(
+      ZookeeperZnode znode, ZnodeReport report, Context<ZookeeperZnode> context) {
+    if (!znode.isMarkedForDeletion()) {
+      ZnodeFinalizer.updateFinalizer(znode, context);
+    }
+    return report(znode, report, context);
   }
 
   private UpdateControl<ZookeeperZnode> report(
-      ZookeeperZnode znode, Result result, Context<ZookeeperZnode> context) {
-    var previous = conditionsOf(znode);
-    long generation = znode.getMetadata().getGeneration();
-    var conditions = new StatusConditions(previous, generation, clock.instant());
-    var ready =
-        result.isProvisioned()
-            ? ZnodeFinalizer.withStuckDeletionHint(znode, result.ready())
-            : result.ready();
-    var status =
-        new ZookeeperZnodeStatus(
-            generation,
-            ZnodePath.of(znode),
-            result.isProvisioned() ? effectiveProtection(znode) : null,
-            result.isProvisioned() ? OwnedObjectMetadata.name(znode) : null,
-            Stream.concat(
-                    Stream.of(
-                        conditions.toCondition(StatusConditions.READY, ready),
-                        protectedCondition(result.protection(), conditions)),
-                    conditions.stalled(result.ready()).stream())
-                .toList());
-    statusReporter.updateStatus(znode, new ZookeeperZnode(), status, context);
-    statusReporter.publishEventIfChanged(znode, previous, result.ready());
-    statusReporter.events().publish(znode, result.events());
-    return requeueAfter(result.requeueDelay());
-  }
-
-  /** Keeps the previous value while the ensemble cannot be reached. */
-  private ZnodeProtection effectiveProtection(ZookeeperZnode znode) {
-    return synchronizer
-        .index()
-        .protectionOf(znode)
-        .orElseGet(() -> znode.getStatus() == null ? null : znode.getStatus().protect());
-  }
-
-  /** Keeps the previous condition until the first walk after an operator restart has finished. */
-  private static Condition protectedCondition(
-      Optional<ConditionValue> value, StatusConditions conditions) {
-    return value
-        .map(known -> conditions.toCondition(PROTECTED, known))
-        .or(() -> conditions.findPrevious(PROTECTED))
-        .orElseGet(() -> conditions.toCondition(PROTECTED, ProtectedCondition.CHECKING_ACLS));
+      ZookeeperZnode znode, ZnodeReport report, Context<ZookeeperZnode> context) {
+    status.write(znode, report, context);
+    return requeueAfter(report.delay());
   }
 
   /** Watches the ConfigMaps, so that a deleted or edited ConfigMap is rewritten immediately. */

@@ -33,11 +33,24 @@ import org.apache.zookeeper.data.Stat;
 public final class TreeSession implements AutoCloseable {
   private final Connection connection;
   private final CuratorFramework client;
+  private final Runnable onClose;
   private final Set<String> keptSchemes = ConcurrentHashMap.newKeySet();
 
   public TreeSession(Connection connection) {
+    this(connection, connection::close);
+  }
+
+  private TreeSession(Connection connection, Runnable onClose) {
     this.connection = connection;
     this.client = connection.curator();
+    this.onClose = onClose;
+  }
+
+  /** Returns a view of this session whose {@link #close} only runs the given action. */
+  public TreeSession borrow(Runnable onReturn) {
+    var view = new TreeSession(connection, onReturn);
+    view.keptSchemes.addAll(keptSchemes);
+    return view;
   }
 
   /**
@@ -343,7 +356,7 @@ public final class TreeSession implements AutoCloseable {
 
   @Override
   public void close() {
-    connection.close();
+    onClose.run();
   }
 
   /**

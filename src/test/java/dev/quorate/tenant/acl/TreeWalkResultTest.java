@@ -2,7 +2,7 @@ package dev.quorate.tenant.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.tenant.acl.walk.NewZnodeAclUpdaterTest;
+import dev.quorate.tenant.walk.NewZnodeAclUpdaterTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.TreeMap;

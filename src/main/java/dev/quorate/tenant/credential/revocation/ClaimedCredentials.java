@@ -1,7 +1,6 @@
 package dev.quorate.tenant.credential.revocation;
 
 import dev.quorate.api.UserType;
-import dev.quorate.api.ZookeeperUser;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.model.kubernetes.ResourceKeys;
@@ -10,12 +9,13 @@ import dev.quorate.tenant.credential.CredentialIssuer;
 import dev.quorate.tenant.credential.LoginHistory;
 import dev.quorate.tenant.credential.UserIdentity;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -38,12 +38,14 @@ public record ClaimedCredentials(
   /** The operator can create a Secret a while after it has generated the password. */
   private static final Duration MAX_WRITE_DELAY = Duration.ofMinutes(5);
 
-  public static ClaimedCredentials of(
-      ZookeeperUser user, Optional<Secret> secret, Revocations revocations) {
+  /** Reads a Secret, which is empty if the user has none. */
+  public static ClaimedCredentials of(String name, Secret secret, Revocations revocations) {
     return new ClaimedCredentials(
-        UserIdentity.nameOf(ResourceID.fromResource(user)),
-        secret.map(Secret::getData).orElseGet(Map::of),
-        secret.map(found -> found.getMetadata().getAnnotations()).orElseGet(Map::of),
+        name,
+        Objects.requireNonNullElse(secret.getData(), Map.of()),
+        Optional.ofNullable(secret.getMetadata())
+            .map(ObjectMeta::getAnnotations)
+            .orElseGet(Map::of),
         revocations);
   }
 

@@ -1,5 +1,7 @@
 package dev.quorate.tenant.credential.revocation;
 
+import dev.quorate.api.UserDeletionPolicy;
+import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
@@ -38,15 +40,24 @@ public record IssuedFor(ResourceID cluster, List<String> paths) {
     paths = List.copyOf(accepted);
   }
 
+  public static boolean isRevokedWhenDeleted(ZookeeperUser user) {
+    return user.getSpec() != null && user.getSpec().whenDeleted() != UserDeletionPolicy.KEEP;
+  }
+
   private static boolean isSubtree(String path) {
     return path.startsWith("/") && !path.equals("/") && ZnodeBrowser.findPathError(path).isEmpty();
   }
 
-  /** Returns empty unless the operator has written the annotation for this very resource. */
-  public static Optional<IssuedFor> of(HasMetadata user) {
+  /**
+   * Returns empty unless the deletion of the user revokes it, and the operator has written the
+   * annotation for this very resource.
+   */
+  public static Optional<IssuedFor> of(ZookeeperUser user) {
     var lines = OwnedObjectMetadata.annotation(user, Labels.ISSUED_FOR).lines().toList();
     var first = FIRST_LINE.matcher(lines.isEmpty() ? "" : lines.getFirst());
-    return first.matches() && first.group(1).equals(user.getMetadata().getUid())
+    return isRevokedWhenDeleted(user)
+            && first.matches()
+            && first.group(1).equals(user.getMetadata().getUid())
         ? Optional.of(
             new IssuedFor(
                 new ResourceID(first.group(3), first.group(2)), lines.subList(1, lines.size())))

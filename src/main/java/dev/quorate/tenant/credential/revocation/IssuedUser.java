@@ -1,14 +1,16 @@
 package dev.quorate.tenant.credential.revocation;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.quorate.tenant.shared.revocation.IssuedUsers;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * What a revocation needs to know about a user whose Secret, ZookeeperZnodes or annotations are
- * gone. {@link IssuedUsers} stores this as JSON.
+ * gone. The Secret {@code issued-users} stores this as JSON.
  *
  * @param uid the UID of the ZookeeperUser
  * @param revokeIn the UID of the ZookeeperCluster in which the absence of the user revokes it;
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
 public record IssuedUser(String uid, String revokeIn, List<String> logins, List<String> paths) {
   public static final IssuedUser NONE = new IssuedUser("", "", List.of(), List.of());
 
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   /** More than a user can have in ACLs. */
   private static final int MAX_LOGINS = 30;
 
@@ -28,6 +32,25 @@ public record IssuedUser(String uid, String revokeIn, List<String> logins, List<
     Objects.requireNonNull(revokeIn);
     logins = logins.stream().distinct().limit(MAX_LOGINS).toList();
     paths = List.copyOf(paths);
+  }
+
+  /** Returns an entry without a UID if the text is empty or damaged. */
+  public static IssuedUser parse(String text) {
+    try {
+      return text.startsWith("{") ? JSON.readValue(text, IssuedUser.class) : NONE;
+    } catch (JsonProcessingException _) {
+      // The user's next reconciliation replaces a damaged entry.
+      return NONE;
+    }
+  }
+
+  public String toJson() {
+    return JSON.valueToTree(this).toString();
+  }
+
+  /** A restored or recreated ZookeeperCluster has a new UID, and its users may still follow. */
+  public boolean isRevokedByAbsenceFrom(CachedEnsemble cached) {
+    return revokeIn.equals(cached.ensemble().owner().uid());
   }
 
   /** Adds logins in the form {@code scheme:id}. */

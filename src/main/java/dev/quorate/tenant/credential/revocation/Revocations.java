@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  * principal is checked against it before it reaches an ACL or the members.
  */
 public final class Revocations {
+  public static final Revocations NONE = new Revocations("", Map.of());
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final String clusterNamespace;
@@ -170,7 +172,7 @@ public final class Revocations {
   }
 
   /** Returns the fingerprints that were readmitted, each with the time. A denial still wins. */
-  Map<String, Long> readmittedAt() {
+  public Map<String, Long> readmittedAt() {
     var times = new HashMap<String, Long>();
     for (var entry : entries.values()) {
       entry.readmitted().forEach((each, time) -> times.merge(each, time, Math::max));

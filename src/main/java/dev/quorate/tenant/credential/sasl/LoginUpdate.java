@@ -3,7 +3,6 @@ package dev.quorate.tenant.credential.sasl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.ZookeeperUser;
-import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.Jaas;
 import dev.quorate.model.Reason;
 import dev.quorate.model.SaslLogin;
@@ -15,11 +14,11 @@ import dev.quorate.model.kubernetes.ResourceKeys;
 import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
-import dev.quorate.tenant.acl.SubtreeOwnership;
+import dev.quorate.tenant.credential.GracePeriod;
 import dev.quorate.tenant.credential.SaslCredentials;
 import dev.quorate.tenant.credential.UserIdentity;
 import dev.quorate.tenant.credential.revocation.Revocations;
-import dev.quorate.tenant.credential.sasl.SaslUserSpec.RejectedException;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,42 +36,38 @@ import java.util.function.Supplier;
  * @param provided the password from {@code spec.passwordSecretName}
  * @param hasUnrecordedDenial whether the members deny the name, although the record does not
  */
-record LoginUpdate(
+public record LoginUpdate(
     ZookeeperUser user,
     SaslUserSpec spec,
     Ensemble ensemble,
-    PublishedSecret userSecret,
+    Optional<Secret> userSecret,
     Optional<String> provided,
     Revocations revocations,
     boolean hasUnrecordedDenial,
     Instant now) {
   private static final int MAX_TENANT_PASSWORD_BYTES = 256;
 
-  static String ownerOf(ZookeeperUser user) {
-    return EnsembleLookup.format(ResourceID.fromResource(user));
-  }
-
-  static String requestId(ZookeeperUser user, String annotation) {
+  public static String requestId(ZookeeperUser user, String annotation) {
     return SaslLogin.requestId(OwnedObjectMetadata.annotation(user, annotation));
   }
 
   /** A principal has no password to rotate, so its entry stores the request to readmit it. */
-  static String rotationId(ZookeeperUser user, Ensemble ensemble) {
+  public static String rotationId(ZookeeperUser user, Ensemble ensemble) {
     boolean isKerberos = ensemble.auth().kerberos().isPresent();
     return requestId(user, isKerberos ? Labels.READMIT_AT : Labels.ROTATE_AT);
   }
 
   /** Returns a pseudo-login which shows that the record has the principals of this revocation. */
-  static String recordMarker(ZookeeperUser user) {
-    return "principals:" + ownerOf(user) + ":" + requestId(user, Labels.REVOKE_AT);
+  public static String recordMarker(ZookeeperUser user) {
+    return "principals:" + SaslLogins.ownerOf(user) + ":" + requestId(user, Labels.REVOKE_AT);
   }
 
-  boolean isTenant() {
+  public boolean isTenant() {
     return !user.getMetadata().getNamespace().equals(ensemble.names().namespace());
   }
 
-  Map<String, String> published() {
-    return userSecret.data();
+  public Map<String, String> published() {
+    return userSecret.map(Secret::getData).orElseGet(Map::of);
   }
 
   /** A user that changes from the type Password keeps its password, which running pods use. */
@@ -84,17 +79,16 @@ record LoginUpdate(
    * Returns the desired entry.
    *
    * @param logins the current entries, by name
-   * @param revision the revision for an entry with a new password
    */
-  SaslLogin apply(Map<String, SaslLogin> logins, long revision, Supplier<String> passwordGenerator)
-      throws RejectedException {
+  public SaslLogin apply(Map<String, SaslLogin> logins, Supplier<String> passwordGenerator)
+      throws LoginRejectedException {
     var old = findOwnEntry(logins).orElseGet(() -> newEntry(logins));
     var password = Optional.<String>empty();
     if (ensemble.auth().kerberos().isEmpty()) {
       old = isRecreated(old) ? withoutPasswordsOfPredecessor(old) : old;
       password = Optional.of(choosePassword(old, passwordGenerator));
     } else if (isPrincipalRevoked(old) && !isReadmittedAfterRevocation(old)) {
-      throw RejectedException.invalidCredentials(
+      throw LoginRejectedException.invalidCredentials(
           ("the principal %s is revoked; set spec.login to a principal that ACLs do not call"
                   + " sasl:%s, or change its"
                   + " key, wait until its tickets have expired, restart the members to close its"
@@ -105,7 +99,7 @@ record LoginUpdate(
     return new SaslLogin(
         spec.aclName(),
         old.owner(),
-        isUnchanged ? old.revision() : revision,
+        isUnchanged ? old.revision() : SaslLogins.UNASSIGNED_REVISION,
         rotationId(user, ensemble),
         password,
         password.isEmpty() ? Collections.emptySortedMap() : previous(old, password.get()),
@@ -120,7 +114,7 @@ record LoginUpdate(
    * Returns the entry of a revoked principal that has none. {@link #apply} rejects it, but it must
    * be stored, so that a later request to readmit it is recognized as new.
    */
-  Optional<SaslLogin> findUnstoredRevocation(Map<String, SaslLogin> logins) {
+  public Optional<SaslLogin> findUnstoredRevocation(Map<String, SaslLogin> logins) {
     var entry = newEntry(logins);
     return ensemble.auth().kerberos().isPresent()
             && !logins.containsKey(entry.name())
@@ -129,11 +123,12 @@ record LoginUpdate(
         : Optional.empty();
   }
 
-  private Optional<SaslLogin> findOwnEntry(Map<String, SaslLogin> logins) throws RejectedException {
+  private Optional<SaslLogin> findOwnEntry(Map<String, SaslLogin> logins)
+      throws LoginRejectedException {
     var entry = logins.get(spec.aclName());
-    boolean isForeign = entry != null && !entry.owner().equals(ownerOf(user));
+    boolean isForeign = entry != null && !entry.owner().equals(SaslLogins.ownerOf(user));
     if (isForeign && (isTenant() || entry.lifecycle().state() != State.RETIRED)) {
-      throw new RejectedException(
+      throw new LoginRejectedException(
           ConditionValue.ofFalse(
               Reason.NAME_CONFLICT,
               "spec.login: ZookeeperUser %s already has the identity sasl:%s; use a different login, or share that user"
@@ -148,14 +143,15 @@ record LoginUpdate(
     boolean mayBeUnrecorded =
         !revocationId.isEmpty()
             && !revocations.isRevoked(recordMarker(user))
-            && logins.values().stream().noneMatch(login -> login.owner().equals(ownerOf(user)));
+            && logins.values().stream()
+                .noneMatch(login -> login.owner().equals(SaslLogins.ownerOf(user)));
     var lastLogin = SecretData.decode(published(), ResourceKeys.USERNAME).orElse("");
     boolean isRevoked =
         !published().containsKey(SaslCredentials.JAAS_KEY)
             && (mayBeUnrecorded || lastLogin.equals(spec.login()));
     return new SaslLogin(
         spec.aclName(),
-        ownerOf(user),
+        SaslLogins.ownerOf(user),
         0,
         rotationId(user, ensemble),
         Optional.empty(),
@@ -172,7 +168,7 @@ record LoginUpdate(
     var uid = old.lifecycle().ownerUid();
     return !uid.isEmpty()
         && !uid.equals(user.getMetadata().getUid())
-        && (published().isEmpty() || userSecret.ownerUids().contains(uid));
+        && (published().isEmpty() || userSecret.orElseThrow().hasOwnerReferenceFor(uid));
   }
 
   private SaslLogin withoutPasswordsOfPredecessor(SaslLogin old) {
@@ -186,7 +182,7 @@ record LoginUpdate(
   }
 
   /** Returns whether the record or the members know the name as a revoked Kerberos principal. */
-  boolean isPrincipalDenied() {
+  public boolean isPrincipalDenied() {
     return revocations.isRevoked(UserIdentity.saslLogin(spec.aclName()))
         || (hasUnrecordedDenial && ensemble.auth().kerberos().isPresent());
   }
@@ -211,7 +207,7 @@ record LoginUpdate(
   }
 
   private String choosePassword(SaslLogin old, Supplier<String> passwordGenerator)
-      throws RejectedException {
+      throws LoginRejectedException {
     if (provided.isPresent()) {
       var secret = user.getSpec().passwordSecretName().strip();
       return checked(
@@ -230,10 +226,11 @@ record LoginUpdate(
         .orElseGet(passwordGenerator);
   }
 
-  private String checked(String password, SaslLogin old, String subject) throws RejectedException {
+  private String checked(String password, SaslLogin old, String subject)
+      throws LoginRejectedException {
     var problem = findProblem(password, old);
     if (problem.isPresent()) {
-      throw RejectedException.invalidCredentials(
+      throw LoginRejectedException.invalidCredentials(
           "%s %s; use a different password".formatted(subject, problem.get()));
     }
     return password;
@@ -255,17 +252,17 @@ record LoginUpdate(
     var previous = new TreeMap<>(old.previous());
     old.password()
         .or(() -> publishedPassword().filter(published -> findProblem(published, old).isEmpty()))
-        .ifPresent(replaced -> previous.put(replaced, now.plus(SubtreeOwnership.GRACE_PERIOD)));
+        .ifPresent(replaced -> previous.put(replaced, now.plus(GracePeriod.LENGTH)));
     if (old.lifecycle().state() == State.PENDING) {
       // Applications cannot switch before their Secret has the new password. Rounding limits the
       // writes.
-      var end = now.truncatedTo(ChronoUnit.HOURS).plus(SubtreeOwnership.GRACE_PERIOD);
+      var end = now.truncatedTo(ChronoUnit.HOURS).plus(GracePeriod.LENGTH);
       publishedPassword()
           .filter(published -> previous.getOrDefault(published, end).isBefore(end))
           .ifPresent(published -> previous.put(published, end));
     }
     previous.remove(password);
     previous.values().removeIf(end -> !end.isAfter(now));
-    return UserIdentity.limitPreviousLogins(previous);
+    return GracePeriod.limit(previous);
   }
 }

@@ -3,8 +3,6 @@ package dev.quorate.tenant.credential.sasl;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.model.Jaas;
-import dev.quorate.model.Reason;
-import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.model.spec.KerberosPrincipal;
 import dev.quorate.model.spec.KerberosSettings;
@@ -19,28 +17,7 @@ import java.util.Optional;
  * @param login the DIGEST-MD5 login, or the Kerberos principal
  */
 public record SaslUserSpec(String aclName, String login) {
-  /** The user cannot get its login. */
-  public static final class RejectedException extends Exception {
-    private final transient ConditionValue condition;
-
-    public RejectedException(ConditionValue condition) {
-      this.condition = condition;
-    }
-
-    static RejectedException invalidSpec(String message) {
-      return new RejectedException(ConditionValue.invalidSpec(message));
-    }
-
-    static RejectedException invalidCredentials(String message) {
-      return new RejectedException(ConditionValue.ofFalse(Reason.CREDENTIALS_INVALID, message));
-    }
-
-    public ConditionValue condition() {
-      return condition;
-    }
-  }
-
-  static Optional<String> text(String field) {
+  public static Optional<String> text(String field) {
     return Optional.ofNullable(field).map(String::strip).filter(value -> !value.isEmpty());
   }
 
@@ -48,10 +25,11 @@ public record SaslUserSpec(String aclName, String login) {
    * Only the ensemble's namespace can choose a login. Otherwise any admitted namespace could claim
    * the znodes of a different client.
    */
-  static SaslUserSpec of(ZookeeperUser user, Ensemble ensemble) throws RejectedException {
+  public static SaslUserSpec of(ZookeeperUser user, Ensemble ensemble)
+      throws LoginRejectedException {
     var names = ensemble.names();
     if (ensemble.auth().sasl().isEmpty()) {
-      throw RejectedException.invalidSpec(
+      throw LoginRejectedException.invalidSpec(
           "spec.type: Sasl is not enabled in ZookeeperCluster %s; set spec.sasl there, or use a different type"
               .formatted(names.qualifiedName()));
     }
@@ -59,7 +37,7 @@ public record SaslUserSpec(String aclName, String login) {
     var kerberos = ensemble.auth().kerberos();
     if ((chosen.isPresent() || kerberos.isPresent())
         && !user.getMetadata().getNamespace().equals(names.namespace())) {
-      throw RejectedException.invalidSpec(
+      throw LoginRejectedException.invalidSpec(
           ("spec.login: only a ZookeeperUser in the namespace of the ZookeeperCluster can have a chosen login or a Kerberos principal;"
                   + " create this user in namespace %s")
               .formatted(names.namespace()));
@@ -70,13 +48,13 @@ public record SaslUserSpec(String aclName, String login) {
     var login = chosen.orElseGet(() -> UserIdentity.nameOf(ResourceID.fromResource(user)));
     var problem = Jaas.findLoginProblem(login);
     if (problem.isPresent()) {
-      throw RejectedException.invalidSpec(
+      throw LoginRejectedException.invalidSpec(
           "spec.login: %s %s; use a different login"
               .formatted(MessageValues.quote(login), problem.get()));
     }
     if (ensemble.auth().previousLogins().contains(login)
         && !user.getMetadata().getNamespace().equals(names.namespace())) {
-      throw RejectedException.invalidSpec(
+      throw LoginRejectedException.invalidSpec(
           "metadata.name: the login %s belongs to a client of the adopted ensemble; use a different name"
               .formatted(login));
     }
@@ -84,21 +62,21 @@ public record SaslUserSpec(String aclName, String login) {
   }
 
   private static SaslUserSpec ofPrincipal(
-      ZookeeperUser user, String text, KerberosSettings kerberos) throws RejectedException {
+      ZookeeperUser user, String text, KerberosSettings kerberos) throws LoginRejectedException {
     if (text(user.getSpec().passwordSecretName()).isPresent()) {
-      throw RejectedException.invalidSpec(
+      throw LoginRejectedException.invalidSpec(
           "spec.passwordSecretName: is not used with Kerberos; remove it, and give the application a keytab");
     }
     var realm = kerberos.principal().realm();
     var principal =
         KerberosPrincipal.parse(text.contains("@") ? text : text + "@" + realm)
             .orElseThrow(() ->
-                RejectedException.invalidSpec(
+                LoginRejectedException.invalidSpec(
                     "spec.login: %s is not a Kerberos principal; use a value such as hbase/host@%s"
                         .formatted(MessageValues.quote(text), realm)));
     var aclName = kerberos.aclNameOf(principal);
     if (aclName.equals(Jaas.SUPERUSER)) {
-      throw RejectedException.invalidSpec(
+      throw LoginRejectedException.invalidSpec(
           "spec.login: members would know %s as super, which bypasses all ACLs; use a different principal"
               .formatted(principal));
     }

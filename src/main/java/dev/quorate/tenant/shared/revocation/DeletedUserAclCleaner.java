@@ -1,7 +1,9 @@
 package dev.quorate.tenant.shared.revocation;
 
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.tenant.acl.walk.TreeWalk;
+import dev.quorate.tenant.acl.UserIdentities;
+import dev.quorate.tenant.credential.revocation.Revocations;
+import dev.quorate.tenant.walk.TreeWalk;
 import dev.quorate.zookeeper.session.RequestFailedException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.HashMap;
@@ -39,13 +41,16 @@ record DeletedUserAclCleaner(
     return failures;
   }
 
+  private UserIdentities users(CachedEnsemble cached, Revocations revocations) {
+    return dependencies.index().knownUsers().identitiesIn(cached, _ -> true, revocations);
+  }
+
   private boolean cleanUser(CachedEnsemble cached, String name) throws RequestFailedException {
-    var users = dependencies.users();
     var revocations = store.read();
     var entry = revocations.of(name);
-    var user = users.apply(cached, revocations).only(name);
+    var user = users(cached, revocations).only(name);
     boolean isComplete = true;
-    try (var session = dependencies.sessionFactory().apply(cached)) {
+    try (var session = dependencies.sessions().exclusive(cached)) {
       for (var path : entry.departure().paths()) {
         isComplete &= TreeWalk.updateLogins(session, path, user);
         // A ZookeeperZnode of this path has to see the new ACLs, as it does after a restore.
@@ -53,7 +58,7 @@ record DeletedUserAclCleaner(
       }
     }
     // The walk may have removed the login of a user that was created again meanwhile.
-    if (!isComplete || !users.apply(cached, store.read()).find(name).equals(user.find(name))) {
+    if (!isComplete || !users(cached, store.read()).find(name).equals(user.find(name))) {
       return false;
     }
     var updated =

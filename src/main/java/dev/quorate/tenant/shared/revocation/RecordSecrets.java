@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Stores a map of any size in numbered Secrets of the ensemble's namespace. Only this class writes
- * them, but an administrator may restore or delete one. The larger they are, the longer it waits
- * before it reads them again.
+ * them, but an administrator may restore or delete one. It reads them again after a second, or
+ * later if they are large.
  */
 public final class RecordSecrets {
   /** A rolled back operator adds the copy in the ensemble to the first Secret, which has 1 MiB. */
@@ -41,6 +41,7 @@ public final class RecordSecrets {
   private final BinaryOperator<String> merge;
   private final SortedMap<Integer, Part> parts = new TreeMap<>();
   private SortedMap<String, String> entries = Collections.emptySortedMap();
+  private int size;
   private boolean isLoaded;
   private long loadedAtNanos;
 
@@ -68,7 +69,7 @@ public final class RecordSecrets {
 
   /** Returns the same object until an entry changes. */
   public synchronized SortedMap<String, String> read(Ensemble ensemble) {
-    var maxAge = Duration.ofSeconds(RecordLayout.size(entries) / BYTES_READ_PER_SECOND);
+    var maxAge = Duration.ofSeconds(Math.max(1, size / BYTES_READ_PER_SECOND));
     if (!isLoaded || System.nanoTime() - loadedAtNanos >= maxAge.toNanos()) {
       load(ensemble);
     }
@@ -123,6 +124,7 @@ public final class RecordSecrets {
     }
     if (!all.equals(entries)) {
       entries = Collections.unmodifiableSortedMap(all);
+      size = RecordLayout.size(all);
     }
   }
 
@@ -173,21 +175,12 @@ public final class RecordSecrets {
     }
     var writer = new ObjectWriter(client);
     var secret = AuthSecrets.emptyRecord(ensemble, kind, number);
-    if (parts.containsKey(number)) {
-      writer.mergePatch(
-          secret, MergePatch.ifUnchanged(parts.get(number).secret()).with("data", data));
-    } else {
-      writer.createIfAbsent(secret.edit().withData(data).build());
-    }
-    var written = client.resource(secret).require();
-    var actual = Objects.requireNonNullElse(written.getData(), Map.<String, String>of());
-    boolean isWritten =
-        data.keySet().stream().allMatch(key -> Objects.equals(data.get(key), actual.get(key)));
+    var written =
+        parts.containsKey(number)
+            ? writer.mergePatch(
+                secret, MergePatch.ifUnchanged(parts.get(number).secret()).with("data", data))
+            : writer.create(secret.edit().withData(data).build());
     parts.put(number, Part.of(written));
-    if (!isWritten) {
-      var message = "Secret %s was changed concurrently".formatted(secret.getMetadata().getName());
-      throw new KubernetesClientException(message, HttpURLConnection.HTTP_CONFLICT, null);
-    }
   }
 
   /** Makes the Secrets that were last read follow the retention of the voters' PVCs. */
@@ -200,10 +193,8 @@ public final class RecordSecrets {
       // Like the PVCs of a paused ensemble, the Secrets can only lose their owner.
       if (desired.isEmpty() ? isOwned : (owners.isEmpty() && !isOwned && !ensemble.paused())) {
         owners.addAll(desired);
-        new ObjectWriter(client)
-            .mergePatch(secret, MergePatch.of("metadata.ownerReferences", owners));
-        var current = client.resource(AuthSecrets.emptyRecord(ensemble, kind, number)).require();
-        parts.put(number, Part.of(current));
+        var patch = MergePatch.of("metadata.ownerReferences", owners);
+        parts.put(number, Part.of(new ObjectWriter(client).mergePatch(secret, patch)));
         combineParts();
       }
     }

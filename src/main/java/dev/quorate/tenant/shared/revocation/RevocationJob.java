@@ -4,6 +4,7 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.PendingRevocation;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
+import dev.quorate.tenant.credential.KnownUser;
 import dev.quorate.tenant.credential.UserIdentity;
 import dev.quorate.tenant.credential.revocation.Denials;
 import dev.quorate.tenant.credential.revocation.Revocation;
@@ -149,14 +150,14 @@ final class RevocationJob {
   /** Returns the record that the members enforce. */
   private Revocations deny(CachedEnsemble cached, RevocationStore store)
       throws RequestFailedException {
-    try (var session = dependencies.sessionFactory().apply(cached)) {
+    try (var session = dependencies.sessions().shared(cached)) {
       var znodes = new OperatorZnodes(session);
       var records = new AccessRecords(znodes);
-      var record = store.synchronize(znodes, dependencies.requeueUser());
+      var record = store.synchronize(znodes, this::requeueUser);
       var existing = new Denials(records.findDenied(), record);
       undenied = new HashSet<>(record.find(entry -> !existing.covers(entry)));
-      store.setDenials(Denials.apply(record, records, existing.fingerprints()));
-      undenied.forEach(dependencies.requeueUser());
+      store.setDenials(records.apply(record, existing.fingerprints()));
+      undenied.forEach(this::requeueUser);
       undenied = Set.of();
       return record;
     }
@@ -169,16 +170,38 @@ final class RevocationJob {
    */
   private Revocations confirm(CachedEnsemble cached, RevocationStore store, Revocations applied) {
     boolean isComplete = cached.running().access().isComplete();
+    boolean isSynced = dependencies.index().resources().isSynced();
     var confirmed =
         applied.find(Revocation::pending).stream()
-            .filter(name -> isComplete || hasCleanAcls(cached, name, applied.of(name)))
+            .filter(name -> isComplete || (isSynced && hasCleanAcls(cached, name, applied)))
             .toList();
     return confirmed.isEmpty() ? applied : store.update(all -> all.confirm(confirmed, applied));
   }
 
-  private boolean hasCleanAcls(CachedEnsemble cached, String name, Revocation entry) {
-    return entry.departure().paths().isEmpty()
-        && (entry.departure().absent() || dependencies.hasCleanAcls().test(cached, name));
+  /** Returns whether the revoked logins of a user are gone from the ACLs of its subtrees. */
+  private boolean hasCleanAcls(CachedEnsemble cached, String name, Revocations record) {
+    var departure = record.of(name).departure();
+    if (departure.absent() || !departure.paths().isEmpty()) {
+      return departure.paths().isEmpty();
+    }
+    var index = dependencies.index();
+    var id = UserIdentity.toResourceId(name);
+    boolean usesEnsemble =
+        index.resources().findUser(id).stream()
+            .filter(user -> user.getSpec() != null)
+            .anyMatch(
+                user -> EnsembleLookup.refersTo(cached.id(), user, user.getSpec().clusterRef()));
+    if (!usesEnsemble) {
+      return true;
+    }
+    var identity =
+        index.findUser(id).flatMap(KnownUser::identity).orElse(UserIdentity.revoked(name));
+    return identity.logins().stream().noneMatch(record::isRevoked)
+        && index.subtreesOf(id, cached.id()).containOnly(identity);
+  }
+
+  private void requeueUser(String name) {
+    dependencies.index().resources().requeueUser(UserIdentity.toResourceId(name));
   }
 
   private String describeWait(CachedEnsemble cached, String name) {

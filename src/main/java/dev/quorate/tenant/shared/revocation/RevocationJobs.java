@@ -1,17 +1,11 @@
 package dev.quorate.tenant.shared.revocation;
 
-import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
-import dev.quorate.tenant.acl.UserIdentities;
-import dev.quorate.tenant.credential.revocation.Revocations;
-import dev.quorate.zookeeper.znode.TreeSession;
+import dev.quorate.tenant.shared.SessionPool;
+import dev.quorate.tenant.shared.UserZnodeIndex;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Runs one {@link RevocationJob} for each cached ensemble. */
 public final class RevocationJobs implements AutoCloseable {
@@ -19,20 +13,12 @@ public final class RevocationJobs implements AutoCloseable {
   private final Dependencies dependencies;
   private boolean isClosed;
 
-  /**
-   * What the jobs use.
-   *
-   * @param users returns the current users of an ensemble
-   * @param hasCleanAcls whether the ZookeeperZnodes have removed the revoked logins of a user name
-   * @param requeueUser receives a user name
-   */
+  /** What the jobs use. */
   public record Dependencies(
       EnsembleCache ensembles,
       RevocationStores stores,
-      Function<CachedEnsemble, TreeSession> sessionFactory,
-      BiFunction<CachedEnsemble, Revocations, UserIdentities> users,
-      BiPredicate<CachedEnsemble, String> hasCleanAcls,
-      Consumer<String> requeueUser) {}
+      SessionPool sessions,
+      UserZnodeIndex index) {}
 
   public RevocationJobs(Dependencies dependencies) {
     this.dependencies = dependencies;

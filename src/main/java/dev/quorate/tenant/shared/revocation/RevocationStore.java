@@ -4,20 +4,25 @@ import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.tenant.credential.revocation.Denials;
+import dev.quorate.tenant.credential.revocation.IssuedUser;
 import dev.quorate.tenant.credential.revocation.Revocations;
 import dev.quorate.tenant.shared.OperatorZnodes;
 import dev.quorate.zookeeper.session.RequestFailedException;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads and writes the record of revocations in Secrets of the ensemble's namespace. A copy in the
- * ensemble's data repairs these Secrets after a failover, and they repair the copy after a restore
- * of older data. The controllers share one store for each ensemble; see {@link RevocationStores}.
+ * Reads and writes the record of revocations and the record of issued users. Their Secrets are in
+ * the ensemble's namespace, so they outlast a user's namespace, and tenants cannot edit them. A
+ * copy of the revocations in the ensemble's data repairs their Secrets after a failover, and they
+ * repair the copy after a restore of older data. The controllers share one store for each ensemble;
+ * see {@link RevocationStores}.
  */
 public final class RevocationStore {
   private static final String KIND = "revoked-users";
@@ -110,21 +115,47 @@ public final class RevocationStore {
     return merged;
   }
 
-  /** Makes the Secrets of the record follow the retention of the PVCs. */
+  /** Makes the Secrets of both records follow the retention of the PVCs. */
   void updateOwners() {
     secrets.updateOwners(ensemble);
+    issuedSecrets.updateOwners(ensemble);
   }
 
-  /** Returns what is known about the users that are not revoked. */
-  public IssuedUsers issued() {
-    return new IssuedUsers(issuedSecrets, ensemble);
-  }
-
-  /** Reports that the ensemble has a user, whose login its data may deny even without a record. */
-  public void onUserFound() {
+  /** Returns an entry without a UID if the name is not in the record of issued users. */
+  public IssuedUser findIssued(String name) {
+    var entry = IssuedUser.parse(issuedSecrets.read(ensemble).getOrDefault(name, ""));
+    // The ensemble's data may deny the login of this user even without a record.
     if (!hasUsers.getAndSet(true)) {
       listener.run();
     }
+    return entry;
+  }
+
+  /** Sends no request after the first one. */
+  public SortedMap<String, IssuedUser> allIssued() {
+    var users = new TreeMap<String, IssuedUser>();
+    issuedSecrets
+        .lastRead(ensemble)
+        .forEach((name, text) -> users.put(name, IssuedUser.parse(text)));
+    return users;
+  }
+
+  public void putIssued(String name, IssuedUser entry) {
+    changeIssued(texts -> texts.put(name, entry.toJson()));
+  }
+
+  public void removeIssued(String name) {
+    changeIssued(texts -> texts.remove(name));
+  }
+
+  private void changeIssued(Consumer<Map<String, String>> change) {
+    issuedSecrets.update(
+        ensemble,
+        texts -> {
+          var next = new TreeMap<>(texts);
+          change.accept(next);
+          return next;
+        });
   }
 
   boolean hasUsers() {

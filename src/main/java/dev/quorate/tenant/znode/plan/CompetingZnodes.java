@@ -3,7 +3,6 @@ package dev.quorate.tenant.znode.plan;
 import static dev.quorate.tenant.acl.ZnodePath.wasProvisioned;
 
 import dev.quorate.api.Condition;
-import dev.quorate.api.ZnodeProtection;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
@@ -12,29 +11,21 @@ import dev.quorate.ensemble.validation.NamespaceReference.Target;
 import dev.quorate.model.Reason;
 import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.model.kubernetes.Conditions;
-import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.model.spec.Ensemble;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.tenant.acl.DesiredSubtree;
 import dev.quorate.tenant.acl.PathRules;
+import dev.quorate.tenant.acl.ProtectionState;
+import dev.quorate.tenant.acl.SubtreeEntry;
 import dev.quorate.tenant.acl.UserReferences;
 import dev.quorate.tenant.acl.ZnodePath;
-import dev.quorate.tenant.shared.AccessRecords;
-import dev.quorate.tenant.shared.OperatorZnodes;
-import dev.quorate.tenant.shared.UserZnodeIndex;
-import dev.quorate.tenant.znode.SubtreeProvisioner;
-import dev.quorate.zookeeper.session.RequestFailedException;
-import dev.quorate.zookeeper.znode.TreeSession;
 import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +49,7 @@ import java.util.stream.Stream;
  * @param clusterNamespace the namespace of the ensemble
  * @param keptPaths the recorded paths of tenants, by the path of the resource above them
  * @param rules what the members enforce at and above the path
+ * @param subtrees what the operator knows about the subtrees of this resource and the candidates
  */
 public record CompetingZnodes(
     ZookeeperZnode znode,
@@ -65,7 +57,7 @@ public record CompetingZnodes(
     String clusterNamespace,
     Map<String, List<String>> keptPaths,
     PathRules rules,
-    UserZnodeIndex index) {
+    Map<ResourceID, SubtreeEntry> subtrees) {
   private static final List<String> PENDING_REASONS =
       List.of(Reason.WAITING_FOR_CLUSTER.text(), Reason.CLUSTER_MISSING.text());
 
@@ -74,71 +66,40 @@ public record CompetingZnodes(
     keptPaths = Map.copyOf(keptPaths);
   }
 
-  public static CompetingZnodes of(
-      ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index, TreeSession session)
-      throws RequestFailedException {
-    var namespace = ensemble.ensemble().names().namespace();
-    var path = ZnodePath.of(znode);
-    var candidates = findCandidates(znode, ensemble, index);
-    var keptPaths = new HashMap<String, List<String>>();
-    for (var outer : Stream.concat(Stream.of(znode), candidates.stream()).toList()) {
-      var top = ZnodePath.of(outer);
-      if (outer.getMetadata().getNamespace().equals(namespace) && ZnodePath.isWithin(path, top)) {
-        new OperatorZnodes(session)
-            .read(recordName(top))
-            .ifPresent(text -> keptPaths.put(top, text.lines().toList()));
-      }
+  /** Returns whether a different resource with an overlapping path is a candidate. */
+  public static boolean isCandidate(ZookeeperZnode other, CachedEnsemble ensemble) {
+    return ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace())
+        && (wasProvisioned(other) || mayUsePath(other, ensemble));
+  }
+
+  /** Returns whether the path was provisioned, even if the cached status does not show it yet. */
+  private boolean hasPath(ZookeeperZnode resource) {
+    return wasProvisioned(resource) || subtreeOf(resource).path().equals(ZnodePath.of(resource));
+  }
+
+  private SubtreeEntry subtreeOf(ZookeeperZnode resource) {
+    return subtrees.getOrDefault(ResourceID.fromResource(resource), SubtreeEntry.NONE);
+  }
+
+  /** Returns whether a tenant can have paths below this resource, which must then be recorded. */
+  public boolean mayContainTenant(Ensemble ensemble) {
+    var tenant = ZnodePath.namespaceOf(ZnodePath.of(znode));
+    return !isTenant(znode)
+        && !tenant.equals(clusterNamespace)
+        && (ensemble.admitsNamespace(tenant) || candidates.stream().anyMatch(this::isTenant));
+  }
+
+  /**
+   * Returns the paths below this resource that a tenant keeps: those whose znode or resource
+   * exists.
+   *
+   * @param existing those of {@link #recordedBelow} whose znode exists
+   */
+  public List<String> findKeptPaths(Set<String> existing) {
+    if (sharesItsSubtree(znode)) {
+      return List.of(ZnodePath.of(znode));
     }
-    var rules =
-        ZnodePath.validate(znode, namespace).isEmpty()
-            ? new AccessRecords(new OperatorZnodes(session)).findRules(path)
-            : new PathRules(path, Map.of());
-    return new CompetingZnodes(znode, candidates, namespace, keptPaths, rules, index);
-  }
-
-  private static List<ZookeeperZnode> findCandidates(
-      ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index) {
-    var path = ZnodePath.of(znode);
-    return index
-        .znodesOf(EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()))
-        .filter(other -> !Objects.equals(uid(other), uid(znode)))
-        .filter(other -> ZnodePath.overlaps(ZnodePath.of(other), path))
-        .filter(other -> ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace()))
-        .filter(other -> wasProvisioned(other) || mayUsePath(other, ensemble))
-        .toList();
-  }
-
-  /** Like {@link #neighbors}, but includes the resources created since {@link #of}. */
-  public DesiredSubtree.Neighbors findNeighbors(CachedEnsemble ensemble) {
-    var current = findCandidates(znode, ensemble, index);
-    return new CompetingZnodes(znode, current, clusterNamespace, keptPaths, rules, index)
-        .neighbors();
-  }
-
-  private static String recordName(String path) {
-    return RecordKeys.TENANT_PATHS + URLEncoder.encode(path, StandardCharsets.UTF_8);
-  }
-
-  /** Records which paths below this resource a tenant keeps, if a tenant can have any. */
-  public void recordKeptPaths(TreeSession session, Ensemble ensemble)
-      throws RequestFailedException {
-    var path = ZnodePath.of(znode);
-    var tenant = ZnodePath.namespaceOf(path);
-    boolean mayHaveTenant =
-        !tenant.equals(clusterNamespace)
-            && (ensemble.admitsNamespace(tenant) || candidates.stream().anyMatch(this::isTenant));
-    if (isTenant(znode) || !mayHaveTenant || SubtreeProvisioner.hasUnmanagedRoot(session, path)) {
-      return;
-    }
-    var kept = sharesItsSubtree(znode) ? List.of(path) : findKeptPaths(session);
-    if (!kept.equals(keptPaths.get(path))) {
-      new OperatorZnodes(session).write(recordName(path), String.join("\n", kept));
-    }
-  }
-
-  /** A tenant keeps a path for as long as its znode or its resource exists. */
-  private List<String> findKeptPaths(TreeSession session) throws RequestFailedException {
-    var kept = new TreeSet<>(session.readAcl(recordedBelow().toList()).keySet());
+    var kept = new TreeSet<>(existing);
     nestedZnodes()
         .filter(other -> isTenant(other) && ZnodePath.validate(other, clusterNamespace).isEmpty())
         .map(ZnodePath::of)
@@ -148,7 +109,8 @@ public record CompetingZnodes(
         .toList();
   }
 
-  private Stream<String> recordedBelow() {
+  /** Returns the recorded paths of tenants below this resource. */
+  public Stream<String> recordedBelow() {
     var path = ZnodePath.of(znode);
     return keptPaths.getOrDefault(path, List.of()).stream()
         .filter(kept -> !isTenant(znode) && ZnodePath.isBelow(kept, path));
@@ -198,7 +160,7 @@ public record CompetingZnodes(
    * resource. The path then does not count as provisioned, whatever the status and ConfigMap claim.
    */
   public boolean isOverridden() {
-    return candidates.stream().anyMatch(other -> index.hasPath(other) && overrides(other, znode));
+    return candidates.stream().anyMatch(other -> hasPath(other) && overrides(other, znode));
   }
 
   private boolean outranks(ZookeeperZnode first, ZookeeperZnode second) {
@@ -213,13 +175,13 @@ public record CompetingZnodes(
   }
 
   private boolean isKept(ZookeeperZnode outer, ZookeeperZnode inner) {
-    if (sharesItsSubtree(outer) || (index.hasPath(inner) && !index.hasPath(outer))) {
+    if (sharesItsSubtree(outer) || (hasPath(inner) && !hasPath(outer))) {
       return true;
     }
     var recorded = keptPaths.get(ZnodePath.of(outer));
     // Earlier releases compared the ages, so the first record after an upgrade does too.
     return recorded == null
-        ? index.hasPath(inner) && createdAt(inner).compareTo(createdAt(outer)) < 0
+        ? hasPath(inner) && createdAt(inner).compareTo(createdAt(outer)) < 0
         : recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
   }
 
@@ -247,7 +209,7 @@ public record CompetingZnodes(
   /** Returns a new resource above this one, which would find its path in use if it came second. */
   Optional<String> findPendingOuterZnode() {
     return validCandidates()
-        .filter(other -> !index.hasPath(other) && !other.isMarkedForDeletion())
+        .filter(other -> !hasPath(other) && !other.isMarkedForDeletion())
         .filter(other -> !isTenant(other) && !isTenant(znode))
         .filter(other -> ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
         .filter(other -> readyReason(other).stream().allMatch(PENDING_REASONS::contains))
@@ -263,15 +225,15 @@ public record CompetingZnodes(
     return candidates.stream()
         .filter(
             other -> other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace()))
-        .filter(other ->
-            index.hasPath(other) && ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
+        .filter(
+            other -> hasPath(other) && ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
         .max(Comparator.comparingInt(other -> ZnodePath.of(other).length()))
         .filter(outer -> protectsEverything(outer) && !protectsEverything(znode))
         .map(outer -> outer.getMetadata().getName());
   }
 
   private boolean protectsEverything(ZookeeperZnode resource) {
-    return index.protectionOf(resource).equals(Optional.of(ZnodeProtection.EVERYTHING));
+    return subtreeOf(resource).savedState().protection() == ProtectionState.EVERYTHING;
   }
 
   private static Optional<String> readyReason(ZookeeperZnode znode) {
@@ -303,9 +265,9 @@ public record CompetingZnodes(
     return znode.getMetadata().getCreationTimestamp();
   }
 
-  DesiredSubtree.Neighbors neighbors() {
+  public DesiredSubtree.Neighbors neighbors() {
     var path = ZnodePath.of(znode);
-    var nested = nestedZnodes().collect(Collectors.partitioningBy(index::hasPath));
+    var nested = nestedZnodes().collect(Collectors.partitioningBy(this::hasPath));
     var managed =
         Stream.concat(nested.get(true).stream().map(ZnodePath::of), recordedBelow())
             .collect(Collectors.toSet());
@@ -328,7 +290,7 @@ public record CompetingZnodes(
   /** If two resources granted permissions on one znode, each would undo the other's changes. */
   private boolean hasAclOfOtherResource(String ancestor) {
     return candidates.stream()
-        .filter(other -> index.hasPath(other) && !UserReferences.all(other).isEmpty())
+        .filter(other -> hasPath(other) && !UserReferences.all(other).isEmpty())
         .anyMatch(other -> ZnodePath.isWithin(ancestor, ZnodePath.of(other)));
   }
 
@@ -343,7 +305,7 @@ public record CompetingZnodes(
    * Returns whether the other resource is in a different namespace and was rejected with PathTaken.
    */
   private boolean wasRefusedItsPath(ZookeeperZnode other) {
-    return !index.hasPath(other)
+    return !hasPath(other)
         && !other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace())
         && readyReason(other).equals(Optional.of(Reason.PATH_TAKEN.text()));
   }

@@ -3,13 +3,6 @@ package dev.quorate.tenant.znode.plan;
 import dev.quorate.api.ZnodePermission;
 import dev.quorate.api.ZnodeProtection;
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.ensemble.validation.NamespaceReference;
-import dev.quorate.ensemble.validation.NamespaceReference.Target;
-import dev.quorate.model.Reason;
-import dev.quorate.model.kubernetes.ConditionValue;
-import dev.quorate.runtime.resource.SpecTypeErrors;
 import dev.quorate.tenant.acl.AclPolicy;
 import dev.quorate.tenant.acl.DesiredQuota;
 import dev.quorate.tenant.acl.DesiredSubtree;
@@ -19,11 +12,7 @@ import dev.quorate.tenant.acl.SubtreeOwnership;
 import dev.quorate.tenant.acl.UserReferences;
 import dev.quorate.tenant.acl.ZnodePath;
 import dev.quorate.tenant.credential.UserIdentity;
-import dev.quorate.tenant.shared.UserZnodeIndex;
 import dev.quorate.zookeeper.znode.Permission;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,129 +25,27 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Validates the spec of a ZookeeperZnode against its ensemble, its users and other ZookeeperZnodes,
- * and converts it to the desired subtree.
- *
- * @param index the known users
- * @param savedState the saved state of the subtree
- * @param isProvisioned whether the path was already provisioned for this resource
- */
-public record ZnodeSpecResolver(
-    ZookeeperZnode znode,
-    CachedEnsemble ensemble,
-    UserZnodeIndex index,
-    CompetingZnodes competitors,
-    SavedSubtreeState savedState,
-    boolean isProvisioned) {
+/** Converts the spec of a ZookeeperZnode and its saved state to the desired subtree. */
+final class ZnodeSpecResolver {
 
   /** Keeps the annotations of the ConfigMap within their size limit. */
   private static final int MAX_FORMER_USERS = 500;
 
-  /** The result of resolving a spec. */
-  public sealed interface Result {
-    /**
-     * The spec is valid and the subtree can be provisioned.
-     *
-     * @param lostUser reports a user in {@code spec.access} that has disappeared since its grant
-     */
-    record Resolved(DesiredSubtree tree, Optional<ConditionValue> lostUser) implements Result {}
+  private final ZnodeFacts facts;
+  private final ZookeeperZnode znode;
+  private final CompetingZnodes competitors;
+  private final SavedSubtreeState savedState;
 
-    /** The spec is invalid or conflicts with another resource. */
-    record Rejected(ConditionValue condition) implements Result {}
-
-    /** A user in the spec, or a resource above the path, has not been reconciled yet. */
-    record Pending(ConditionValue condition) implements Result {}
+  ZnodeSpecResolver(ZnodeFacts facts) {
+    this.facts = facts;
+    znode = facts.znode();
+    competitors = facts.competitors();
+    savedState = facts.savedState();
   }
 
-  public Result resolve(Instant now) {
-    var violation =
-        SpecTypeErrors.toCondition(znode.getSpec().unreadable())
-            .or(() -> ZnodePath.validate(znode, competitors.clusterNamespace()))
-            .or(() -> competitors.findPathConflict(isProvisioned))
-            .or(() -> ZnodePolicyValidator.validate(znode, competitors.clusterNamespace()))
-            .or(this::findDeniedUser);
-    if (violation.isPresent()) {
-      return new Result.Rejected(violation.get());
-    }
-    var cluster = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
-    var users = UserReferences.all(znode);
-    var awaited =
-        users.stream()
-            .filter(user -> index.isAwaitingReconcile(user, cluster))
-            .map(user -> "ZookeeperUser " + EnsembleLookup.format(user))
-            .findFirst()
-            .or(() -> isProvisioned ? Optional.empty() : competitors.findPendingOuterZnode());
-    if (awaited.isPresent()) {
-      var message = "waiting for the operator to reconcile " + awaited.get();
-      return new Result.Pending(ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message));
-    }
-    var problems = new ArrayList<ConditionValue>();
-    for (var user : users) {
-      var problem = checkUser(user, cluster);
-      if (problem.isPresent() && isRequired(user)) {
-        return new Result.Rejected(problem.get());
-      }
-      problem.ifPresent(problems::add);
-    }
-    return new Result.Resolved(toDesiredSubtree(now), problems.stream().findFirst());
-  }
-
-  /**
-   * A new name may be misspelled, and applying the spec would lock out the intended user. But a
-   * user with a grant must not be able to suspend the spec by deleting itself.
-   */
-  private boolean isRequired(ResourceID user) {
-    return UserReferences.owner(znode).equals(Optional.of(user))
-        || !savedState.granted().contains(UserIdentity.nameOf(user));
-  }
-
-  /** Users keep the permissions that they got while their namespace was admitted. */
-  private Optional<ConditionValue> findDeniedUser() {
-    var owner = UserReferences.owner(znode);
-    return UserReferences.all(znode).stream()
-        .filter(user -> !savedState.granted().contains(UserIdentity.nameOf(user)))
-        .flatMap(user ->
-            EnsembleLookup.findAccessDenial(
-                owner.filter(user::equals).isPresent()
-                    ? NamespaceReference.ZNODE_OWNER
-                    : NamespaceReference.ZNODE_ACCESS,
-                user.getNamespace().orElseThrow(),
-                Target.of(ensemble.ensemble()))
-                .stream())
-        .findFirst();
-  }
-
-  /**
-   * A user must belong to the same ensemble, because each ensemble has its own CAs and a Secret
-   * connects to only one ensemble.
-   */
-  private Optional<ConditionValue> checkUser(ResourceID user, ResourceID cluster) {
-    boolean isLocal = user.getNamespace().orElseThrow().equals(znode.getMetadata().getNamespace());
-    // The status must not reveal which other ensembles a different namespace uses.
-    var userCluster =
-        index.clusterOf(user).filter(candidate -> isLocal || candidate.equals(cluster));
-    if (userCluster.isEmpty()) {
-      return Optional.of(
-          ConditionValue.ofFalse(
-              Reason.USER_MISSING,
-              ("ZookeeperUser %s does not exist or is not ready for this ensemble; create it, or"
-                      + " check its Ready condition")
-                  .formatted(EnsembleLookup.format(user))));
-    }
-    return userCluster.get().equals(cluster)
-        ? Optional.empty()
-        : Optional.of(
-            ConditionValue.invalidSpec(
-                ("spec: ZookeeperUser %s belongs to ZookeeperCluster %s, but this ZookeeperZnode"
-                        + " belongs to %s; use a user of the same ZookeeperCluster")
-                    .formatted(
-                        EnsembleLookup.format(user),
-                        EnsembleLookup.format(userCluster.get()),
-                        EnsembleLookup.format(cluster))));
-  }
-
-  private DesiredSubtree toDesiredSubtree(Instant now) {
+  /** Returns the subtree of a valid spec. */
+  DesiredSubtree resolve() {
+    var now = facts.now();
     var spec = znode.getSpec();
     var owner = UserReferences.owner(znode).map(UserIdentity::nameOf);
     var access = permissionsByUser();
@@ -193,7 +80,9 @@ public record ZnodeSpecResolver(
                     grantedBelow(access.keySet(), revoked, protectsAll)))
             .withOwnership(subtreeOwnership, now);
     return toDesiredSubtree(
-        subtreeOwnership, rule, ZnodeQuotaParser.parse(spec.quota(), ensemble, competitors));
+        subtreeOwnership,
+        rule,
+        ZnodeQuotaParser.parse(spec.quota(), facts.ensemble(), competitors));
   }
 
   /** A grant stays below the root when {@code spec.protect} no longer applies it there. */
@@ -211,13 +100,13 @@ public record ZnodeSpecResolver(
   private Set<String> formerUsers(Set<String> revoked) {
     var records =
         UserReferences.all(znode).stream()
-            .flatMap(user -> index.identityOf(user).stream())
+            .flatMap(user -> facts.users().identityOf(user).stream())
             .flatMap(user ->
                 user.logins().stream()
                     .filter(UserIdentity::isSasl)
                     .filter(login -> !login.equals(UserIdentity.saslLogin(user.name())))
                     .map(login -> AclPolicy.OtherUsers.loginRecord(user.name(), login)));
-    boolean isNewAdoption = !isProvisioned && Boolean.TRUE.equals(znode.getSpec().adopt());
+    boolean isNewAdoption = !facts.isProvisioned() && facts.isAdopted();
     return Stream.of(
             Stream.of(AclPolicy.OtherUsers.ANY_USER).filter(_ -> isNewAdoption),
             revoked.stream(),
@@ -234,7 +123,7 @@ public record ZnodeSpecResolver(
   private Stream<String> saslLoginsOf(String name) {
     var prefix = AclPolicy.OtherUsers.loginRecord(name, "");
     return Stream.concat(
-            index.identityOf(UserIdentity.toResourceId(name)).stream()
+            facts.users().identityOf(UserIdentity.toResourceId(name)).stream()
                 .flatMap(user -> user.logins().stream()),
             savedState.formerUsers().stream()
                 .filter(element -> element.startsWith(prefix))
@@ -247,7 +136,7 @@ public record ZnodeSpecResolver(
     var previousOwner = savedState.ownership().owner();
     boolean wasAdopted =
         previousOwner.equals(SubtreeOwnership.OTHERS)
-            || (previousOwner.isEmpty() && Boolean.TRUE.equals(znode.getSpec().adopt()));
+            || (previousOwner.isEmpty() && facts.isAdopted());
     return wasAdopted ? SubtreeOwnership.OTHERS : SubtreeOwnership.EVERYBODY;
   }
 
@@ -255,7 +144,7 @@ public record ZnodeSpecResolver(
    * Returns the subtree to maintain while the spec is rejected: its grants stay unchanged and only
    * follow the logins of its users. Entries without a grant are still removed.
    */
-  public DesiredSubtree resolveFromSavedState(Instant now) {
+  DesiredSubtree resolveFromSavedState() {
     boolean wasProtected = savedState.protection() == ProtectionState.EVERYTHING;
     var requested = znode.getSpec().protect();
     boolean removesOthers =
@@ -276,19 +165,19 @@ public record ZnodeSpecResolver(
             Set.of());
     return toDesiredSubtree(
         savedState.ownership(),
-        AclPolicy.preserving(savedState.ownership(), otherUsers, closesZnodes, now),
+        AclPolicy.preserving(savedState.ownership(), otherUsers, closesZnodes, facts.now()),
         new DesiredQuota.None());
   }
 
   private DesiredSubtree toDesiredSubtree(
       SubtreeOwnership subtreeOwnership, AclPolicy rule, DesiredQuota quota) {
-    var topology = ensemble.topology();
+    var topology = facts.ensemble().topology();
     return new DesiredSubtree(
         ZnodePath.of(znode),
         subtreeOwnership,
         rule,
         quota,
-        Boolean.TRUE.equals(znode.getSpec().adopt()),
+        facts.isAdopted(),
         competitors.isTenant(znode),
         competitors.neighbors(),
         topology.data().history().orElse("")

@@ -1,2 +1,5 @@
-/** Decides whether a ZookeeperZnode gets its path, and what its subtree should look like. */
+/**
+ * Decides whether a ZookeeperZnode gets its path, what its subtree should look like, and what it
+ * reports. Start with {@link ZnodePlanner}.
+ */
 package dev.quorate.tenant.znode.plan;

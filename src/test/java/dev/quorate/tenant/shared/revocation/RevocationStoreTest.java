@@ -6,7 +6,6 @@ import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.kubernetes.RecordKeys;
 import dev.quorate.model.kubernetes.SecretData;
 import dev.quorate.model.spec.Ensemble;
-import dev.quorate.tenant.credential.revocation.Denials;
 import dev.quorate.tenant.credential.revocation.Revocations;
 import dev.quorate.tenant.shared.AccessRecords;
 import dev.quorate.tenant.shared.OperatorZnodes;
@@ -95,7 +94,7 @@ class RevocationStoreTest {
     try (var session = server.superuserSession()) {
       var znodes = new OperatorZnodes(session);
       var records = new AccessRecords(znodes);
-      Denials.apply(store.synchronize(znodes, _ -> {}), records, Set.of());
+      records.apply(store.synchronize(znodes, _ -> {}), Set.of());
       assertThat(records.findDenied()).hasSize(20_002).isEqualTo(record.deniedSince().keySet());
       assertThat(znodes.read(RecordKeys.REVOCATIONS).orElseThrow())
           .hasSizeLessThan(384 * 1024)
@@ -105,7 +104,7 @@ class RevocationStoreTest {
       var rest = readAfterRestart();
       assertThat(rest.contains(name.apply(0))).isFalse();
       assertThat(rest.contains(name.apply(9_999))).isTrue();
-      Denials.apply(rest, records, records.findDenied());
+      records.apply(rest, records.findDenied());
       assertThat(records.findDenied()).hasSize(20_002);
     }
   }

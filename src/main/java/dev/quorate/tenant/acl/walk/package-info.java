@@ -1,2 +1,0 @@
-/** Updates the ACLs of whole subtrees in the background. Start with {@link TreeWalkScheduler}. */
-package dev.quorate.tenant.acl.walk;

@@ -1,0 +1,155 @@
+package dev.quorate.tenant.user.plan;
+
+import dev.quorate.model.SaslLogin;
+import dev.quorate.model.SaslLogin.State;
+import dev.quorate.tenant.credential.LoginHistory;
+import dev.quorate.tenant.credential.UserIdentity;
+import dev.quorate.tenant.credential.revocation.ClaimedCredentials;
+import dev.quorate.tenant.credential.revocation.Revocation;
+import dev.quorate.tenant.credential.revocation.RevocationProgress;
+import dev.quorate.tenant.credential.revocation.Revocations;
+import dev.quorate.tenant.credential.sasl.LoginUpdate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Ends all credentials of a user when its annotation {@code revoke-at} has a new value, and ends
+ * revoked ones again if older Secrets have come back. The ZookeeperZnodes then remove them from the
+ * ACLs, and {@link SecretRule} issues new ones.
+ *
+ * @param suffixGenerator generates the suffix for the certificates that follow the revocation
+ */
+record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> suffixGenerator) {
+
+  /**
+   * Returns the writes to the record, the members' Secret and the user's Secret. The latter is
+   * last, because it marks the request as started.
+   */
+  List<UserWrite> writes() {
+    var name = facts.name();
+    if (!isRequested() && !ensemble.revocations().contains(name)) {
+      return List.of();
+    }
+    var claimed = facts.claimed();
+    var last = latestRevocation(claimed);
+    boolean endsSecret = isRequested() || claimed.predates(last);
+    var validSubject = claimed.subject(last.subjectSuffix());
+    var ended = claimed.logins(facts.now()).filter(login -> !login.equals(validSubject));
+    var entry = endsSecret ? last.plus(ended.toList()) : last;
+    UnaryOperator<Revocations> change =
+        all -> entry.equals(all.of(name)) ? all : all.with(name, entry);
+
+    var writes = new ArrayList<>(ensemble.changeRecord(change));
+    writes.addAll(endSaslLogins(change.apply(ensemble.revocations())));
+    if (endsSecret && facts.ownedSecret().isPresent() && canChangeAcls()) {
+      writes.addAll(clearSecret(claimed, entry));
+    }
+    return writes;
+  }
+
+  private Revocation recorded() {
+    return ensemble.revocations().of(facts.name());
+  }
+
+  /** Returns whether the user has a request that has not been started. */
+  private boolean isRequested() {
+    var request = facts.revocationRequest();
+    boolean isStarted =
+        facts.ownedSecret().isPresent()
+            ? facts.revocationProgress().started().equals(request)
+            : recorded().answers(request);
+    return !request.isEmpty() && !isStarted;
+  }
+
+  /** Returns the user's entry for the record, which is new if the request is. */
+  private Revocation latestRevocation(ClaimedCredentials claimed) {
+    var last = recorded();
+    var request = facts.revocationRequest();
+    // A recreated user can use the value of an earlier request again.
+    boolean isNew =
+        isRequested() && (!last.answers(request) || claimed.suffix().equals(last.subjectSuffix()));
+    if (!isNew && !last.equals(Revocation.UNKNOWN)) {
+      return last;
+    }
+    var logins = new ArrayList<>(revokedSaslCredentials(isNew));
+    logins.add(claimed.subject(last.subjectSuffix()));
+    if (!isNew && !claimed.suffix().isEmpty()) {
+      // Earlier releases kept the result of a revocation only in the user's Secret.
+      var history =
+          LoginHistory.fromAnnotations("", claimed.annotations(), _ -> false, facts.now());
+      return last.next(claimed.suffix(), history.changedAt(), request).plus(logins);
+    }
+    logins.addAll(facts.lastLogins());
+    return last.next(suffixGenerator.get(), facts.now(), request)
+        .plus(ensemble.registered())
+        .plus(logins);
+  }
+
+  /**
+   * Returns the user's revoked SASL passwords and principals, as logins for the record.
+   *
+   * @param includesRequest whether to include those that the current request is about to end
+   */
+  private List<String> revokedSaslCredentials(boolean includesRequest) {
+    var marker = LoginUpdate.recordMarker(facts.user());
+    return ensemble
+        .logins()
+        .of(facts.user())
+        .map(login -> includesRequest ? applyRequest(login) : login)
+        .flatMap(login ->
+            ensemble.hasKerberos() && login.lifecycle().state() == State.REVOKED
+                ? Stream.of(UserIdentity.saslLogin(login.name()), marker)
+                : login.lifecycle().revoked().stream()
+                    .map(digest -> Revocations.saslPassword(login.name(), digest)))
+        .toList();
+  }
+
+  private List<UserWrite> endSaslLogins(Revocations revocations) {
+    return ensemble.putLogins(
+        ensemble
+            .logins()
+            .of(facts.user())
+            .map(login -> isRequested() ? applyRequest(login) : login)
+            .map(login -> hasRevokedCredentials(login, revocations) ? end(login) : login));
+  }
+
+  /** Ends a login once for each value of the annotation. */
+  private SaslLogin applyRequest(SaslLogin login) {
+    var id = SaslLogin.requestId(facts.revocationRequest());
+    return login.lifecycle().revocationId().equals(id) ? login : end(login.revoke(id));
+  }
+
+  private static boolean hasRevokedCredentials(SaslLogin login, Revocations revocations) {
+    return login.lifecycle().state() != State.REVOKED
+        && (revocations.isRevoked(UserIdentity.saslLogin(login.name()))
+            || Stream.concat(login.password().stream(), login.previous().keySet().stream())
+                .anyMatch(password -> revocations.isPasswordRevoked(login.name(), password)));
+  }
+
+  /** Only a readmission that is requested later may make a revoked principal usable again. */
+  private SaslLogin end(SaslLogin login) {
+    var rotationId = LoginUpdate.rotationId(facts.user(), ensemble.cached().ensemble());
+    return login.withState(State.REVOKED).withRotationId(rotationId);
+  }
+
+  private boolean canChangeAcls() {
+    var spec = ensemble.cached().ensemble();
+    return !spec.paused() && !spec.requests().stopped() && ensemble.superuserBlocker().isEmpty();
+  }
+
+  private List<UserWrite> clearSecret(ClaimedCredentials claimed, Revocation revocation) {
+    var keys = UserWrite.ClearSecret.CREDENTIAL_KEYS;
+    var annotations =
+        new HashMap<>(LoginHistory.annotationsAfterRevocation(revocation.subjectSuffix()));
+    annotations.putAll(new RevocationProgress(facts.revocationRequest(), "").toAnnotations());
+    boolean isCleared =
+        Collections.disjoint(keys, claimed.data().keySet())
+            && claimed.annotations().entrySet().containsAll(annotations.entrySet());
+    return isCleared ? List.of() : List.of(new UserWrite.ClearSecret(keys, annotations));
+  }
+}
