@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,6 +215,17 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
   /** Returns whether the cache holds no resource. */
   public boolean isEmpty() {
     return primaries.keys().findAny().isEmpty();
+  }
+
+  /**
+   * Adds an index to the cache, which must happen before {@link #start}.
+   *
+   * @param keys returns the keys under which a resource is found
+   * @return the function that finds the cached resources with a key
+   */
+  public Function<String, List<P>> addIndex(String name, Function<P, List<String>> keys) {
+    primaries.addIndexer(name, keys);
+    return key -> primaries.byIndex(name, key);
   }
 
   /** Returns a cached resource. */

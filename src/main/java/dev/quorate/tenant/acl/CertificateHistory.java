@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param knownSince the time for each login
  */
 public record CertificateHistory(SortedMap<String, Instant> knownSince) {
-  public static final CertificateHistory NONE = new CertificateHistory(new TreeMap<>());
+  static final CertificateHistory NONE = new CertificateHistory(new TreeMap<>());
 
   public CertificateHistory {
     knownSince = Collections.unmodifiableSortedMap(new TreeMap<>(knownSince));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +54,9 @@ public record SubtreeEntry(
         owner.stream(), aclUsers.keySet().stream().map(UserIdentity::toResourceId));
   }
 
-  public boolean hasUser(ResourceID user) {
-    return owner.equals(Optional.of(user)) || aclUsers.containsKey(UserIdentity.nameOf(user));
+  /** Returns a test for whether a user is one of these. */
+  public static Predicate<SubtreeEntry> hasUser(ResourceID user) {
+    var name = UserIdentity.nameOf(user);
+    return entry -> entry.aclUsers.containsKey(name) || user.equals(entry.owner.orElse(null));
   }
 }

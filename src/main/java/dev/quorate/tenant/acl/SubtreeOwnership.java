@@ -87,7 +87,7 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
    * Returns the previous owners that still have permissions. None expires while no user owns the
    * subtree.
    */
-  public SortedSet<String> unexpiredPreviousOwners(Instant now) {
+  SortedSet<String> unexpiredPreviousOwners(Instant now) {
     return previousOwners.entrySet().stream()
         .filter(entry -> !hasUserOwner() || entry.getValue().isAfter(now))
         .map(Map.Entry::getKey)
@@ -95,7 +95,7 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
   }
 
   /** Returns the previous owners whose grace period has ended. */
-  public SortedSet<String> expiredOwners(Instant now) {
+  SortedSet<String> expiredOwners(Instant now) {
     var expired = new TreeSet<>(previousOwners.keySet());
     expired.removeAll(unexpiredPreviousOwners(now));
     return expired;
@@ -104,7 +104,7 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
   /**
    * Returns a copy without the expired owners. Call it after they have been removed from all ACLs.
    */
-  public SubtreeOwnership withoutExpiredOwners(Instant now) {
+  SubtreeOwnership withoutExpiredOwners(Instant now) {
     var remaining = new TreeMap<>(previousOwners);
     remaining.keySet().removeAll(expiredOwners(now));
     return new SubtreeOwnership(owner, remaining);

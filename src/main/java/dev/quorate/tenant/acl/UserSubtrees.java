@@ -90,7 +90,7 @@ public record UserSubtrees(
   /** Returns the paths of the subtrees of an ensemble that have the user in their ACLs. */
   public List<String> pathsIn(ResourceID ensemble) {
     return entriesIn(ensemble)
-        .filter(entry -> entry.hasUser(user))
+        .filter(SubtreeEntry.hasUser(user))
         .map(SubtreeEntry::path)
         .sorted()
         .toList();

@@ -42,7 +42,7 @@ public record IssuedCredentials(
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
 
-  public IssuedCredentials withCondition(ConditionValue ready) {
+  IssuedCredentials withCondition(ConditionValue ready) {
     return new IssuedCredentials(userIdentity, data, annotations, previousValidUntil, ready);
   }
 

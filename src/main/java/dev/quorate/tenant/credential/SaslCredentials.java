@@ -28,13 +28,13 @@ public record SaslCredentials(
     Optional<ConditionValue> condition,
     Optional<Instant> previousValidUntil) {
   public static final String JAAS_KEY = "jaas.conf";
-  public static final Set<String> SECRET_KEYS =
+  static final Set<String> SECRET_KEYS =
       Set.of(JAAS_KEY, ResourceKeys.USERNAME, ResourceKeys.PASSWORD);
 
   /** The path at which an application is expected to mount its keytab. */
   private static final String KEYTAB_PATH = "/zookeeper-kerberos/keytab";
 
-  public String aclLogin() {
+  String aclLogin() {
     return UserIdentity.saslLogin(aclName);
   }
 

@@ -31,7 +31,7 @@ public record UserIdentity(
   private static final String SUBJECT_PREFIX = "CN=";
 
   /** What follows the name in a certificate after a revocation. No name has an underscore. */
-  public static final String SUBJECT_SUFFIX_PATTERN = "_[0-9a-f]{8}";
+  static final String SUBJECT_SUFFIX_PATTERN = "_[0-9a-f]{8}";
 
   private static final Pattern SUBJECT_SUFFIX = Pattern.compile(SUBJECT_SUFFIX_PATTERN + "$");
   private static final Pattern NAME =
@@ -150,7 +150,7 @@ public record UserIdentity(
               .filter(i -> i.startsWith(SUBJECT_PREFIX))
               .map(i ->
                   SUBJECT_SUFFIX.matcher(i.substring(SUBJECT_PREFIX.length())).replaceFirst(""));
-      case DIGEST_SCHEME -> Optional.of(id.split(":", 2)[0]);
+      case DIGEST_SCHEME -> Optional.of(id.contains(":") ? id.substring(0, id.indexOf(':')) : id);
 
       default -> Optional.empty();
     };

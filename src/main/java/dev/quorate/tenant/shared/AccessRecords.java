@@ -110,7 +110,7 @@ public record AccessRecords(OperatorZnodes znodes) {
   }
 
   /** Like {@link #deny}, for many fingerprints. */
-  public void denyAll(Map<String, Long> since) throws RequestFailedException {
+  void denyAll(Map<String, Long> since) throws RequestFailedException {
     var byParent = new TreeMap<Character, SortedMap<String, String>>();
     since.forEach((fingerprint, time) ->
         byParent
@@ -163,12 +163,12 @@ public record AccessRecords(OperatorZnodes znodes) {
   }
 
   /** Returns zero if the record has no time. */
-  public long deniedSince(String fingerprint) throws RequestFailedException {
+  long deniedSince(String fingerprint) throws RequestFailedException {
     var text = znodes.read(revokedName(fingerprint)).orElse("");
     return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
   }
 
-  public void readmit(String fingerprint) throws RequestFailedException {
+  void readmit(String fingerprint) throws RequestFailedException {
     znodes.deleteRecursively(revokedName(fingerprint));
   }
 

@@ -30,12 +30,12 @@ public record OperatorZnodes(TreeSession session) {
   }
 
   /** Returns the names of the children of a znode; empty if it does not exist. */
-  public List<String> children(String name) throws RequestFailedException {
+  List<String> children(String name) throws RequestFailedException {
     return isParentTrusted() ? session.children(PARENT + "/" + name) : List.of();
   }
 
   /** Deletes a znode with all znodes below it. */
-  public void deleteRecursively(String name) throws RequestFailedException {
+  void deleteRecursively(String name) throws RequestFailedException {
     session.deleteRecursively(PARENT + "/" + name);
   }
 
@@ -46,7 +46,7 @@ public record OperatorZnodes(TreeSession session) {
   }
 
   /** Returns false, and changes nothing, if the znode exists. */
-  public boolean create(String name, String text) throws RequestFailedException {
+  boolean create(String name, String text) throws RequestFailedException {
     if (session.readAcl(PARENT).filter(parent -> !isTrusted(parent)).isPresent()) {
       session.deleteRecursively(PARENT);
     }
@@ -62,7 +62,7 @@ public record OperatorZnodes(TreeSession session) {
   }
 
   /** Writes new znodes that have the same parent, with few requests. */
-  public void writeSiblings(SortedMap<String, String> texts) throws RequestFailedException {
+  void writeSiblings(SortedMap<String, String> texts) throws RequestFailedException {
     write(texts.firstKey(), texts.get(texts.firstKey()));
     for (var batch : texts.keySet().stream().skip(1).gather(Gatherers.windowFixed(500)).toList()) {
       var data = new TreeMap<String, String>();

@@ -4,10 +4,15 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.runtime.loop.ControlLoop;
+import dev.quorate.tenant.acl.UserReferences;
 import dev.quorate.tenant.acl.ZnodePath;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cached ZookeeperUsers and ZookeeperZnodes, and the queues of their controllers. */
@@ -16,6 +21,8 @@ public final class TenantResources {
   private final Set<String> watchedNamespaces;
   private volatile ControlLoop<ZookeeperUser> users;
   private volatile ControlLoop<ZookeeperZnode> znodes;
+  private volatile Function<String, List<ZookeeperZnode>> znodesByUser;
+  private volatile Function<String, List<ZookeeperZnode>> znodesByPath;
 
   /**
    * Creates an object that must be connected before the controllers start.
@@ -30,6 +37,24 @@ public final class TenantResources {
   public void connect(ControlLoop<ZookeeperUser> userLoop, ControlLoop<ZookeeperZnode> znodeLoop) {
     users = userLoop;
     znodes = znodeLoop;
+    znodesByUser =
+        znodes.addIndex(
+            "user",
+            znode -> UserReferences.all(znode).stream().map(EnsembleLookup::format).toList());
+    znodesByPath = znodes.addIndex("path", znode -> pathKeys(ZnodePath.of(znode)));
+  }
+
+  /**
+   * A path is found under its first two segments, and under its first one followed by two slashes.
+   */
+  private static List<String> pathKeys(String path) {
+    return List.of(prefix(path, 2), prefix(path, 1) + "//");
+  }
+
+  private static String prefix(String path, int segments) {
+    return Arrays.stream(path.split("/", segments + 2))
+        .limit(segments + 1)
+        .collect(Collectors.joining("/"));
   }
 
   /** Returns whether the operator has only a Role in each namespace that it watches. */
@@ -65,15 +90,27 @@ public final class TenantResources {
     return znodes.resources();
   }
 
-  public Stream<ZookeeperZnode> znodesOf(ResourceID cluster) {
-    return znodes()
-        .filter(znode -> znode.getSpec() != null)
-        .filter(znode -> EnsembleLookup.refersTo(cluster, znode, znode.getSpec().clusterRef()));
+  Optional<ZookeeperZnode> findZnode(ResourceID znode) {
+    return znodes.find(znode);
+  }
+
+  /** Returns the ZookeeperZnodes of all ensembles that name a user in their spec. */
+  List<ZookeeperZnode> znodesNaming(ResourceID user) {
+    return znodesByUser.apply(EnsembleLookup.format(user));
+  }
+
+  static boolean belongsTo(ZookeeperZnode znode, ResourceID cluster) {
+    return znode.getSpec() != null
+        && EnsembleLookup.refersTo(cluster, znode, znode.getSpec().clusterRef());
   }
 
   /** Returns the ZookeeperZnodes at, above and below a path. */
   public Stream<ZookeeperZnode> znodesAround(ResourceID cluster, String path) {
-    return znodesOf(cluster).filter(znode -> ZnodePath.overlaps(ZnodePath.of(znode), path));
+    var top = prefix(path, 1);
+    return (top.equals(path) ? Stream.of(top + "//") : Stream.of(top, prefix(path, 2)))
+        .flatMap(key -> znodesByPath.apply(key).stream())
+        .filter(
+            znode -> belongsTo(znode, cluster) && ZnodePath.overlaps(ZnodePath.of(znode), path));
   }
 
   public void requeueUser(ResourceID user) {
@@ -91,6 +128,9 @@ public final class TenantResources {
         .filter(user -> EnsembleLookup.refersTo(cluster, user, user.getSpec().clusterRef()))
         .map(ResourceID::fromResource)
         .forEach(this::requeueUser);
-    znodesOf(cluster).map(ResourceID::fromResource).forEach(this::requeueZnode);
+    znodes()
+        .filter(znode -> belongsTo(znode, cluster))
+        .map(ResourceID::fromResource)
+        .forEach(this::requeueZnode);
   }
 }

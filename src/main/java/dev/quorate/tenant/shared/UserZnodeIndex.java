@@ -13,9 +13,12 @@ import dev.quorate.tenant.credential.UserIdentity;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,11 +77,11 @@ public final class UserZnodeIndex {
    */
   public void putUser(ResourceID user, KnownUser known) {
     var previous = users.put(user, known);
+    missingSince.remove(UserIdentity.nameOf(user));
     boolean startsWaiting =
         known.unpublished().isPresent() && (previous == null || previous.unpublished().isEmpty());
     if (startsWaiting) {
-      znodesOf(user)
-          .forEach(znode -> subtrees.remove(ResourceID.fromResource(znode), SubtreeEntry.NONE));
+      findZnodes(user).forEach(znode -> subtrees.remove(znode, SubtreeEntry.NONE));
     }
     if (startsWaiting || previous == null || !previous.hasSameLoginsAs(known)) {
       requeueZnodesOf(user);
@@ -98,31 +101,35 @@ public final class UserZnodeIndex {
   }
 
   private void requeueZnodesOf(ResourceID user) {
-    znodesOf(user).map(ResourceID::fromResource).forEach(resources::requeueZnode);
+    findZnodes(user).forEach(resources::requeueZnode);
   }
 
   /** Returns the resources that name the user in their spec, or contain it in an ACL. */
-  private Stream<ZookeeperZnode> znodesOf(ResourceID user) {
-    return resources
-        .znodes()
-        .filter(
-            znode -> UserReferences.all(znode).contains(user) || subtreeOf(znode).hasUser(user));
+  private Set<ResourceID> findZnodes(ResourceID user) {
+    var znodes = new HashSet<ResourceID>();
+    resources.znodesNaming(user).forEach(znode -> znodes.add(ResourceID.fromResource(znode)));
+    var hasUser = SubtreeEntry.hasUser(user);
+    subtrees.forEach((znode, entry) -> {
+      if (hasUser.test(entry)) {
+        znodes.add(znode);
+      }
+    });
+    return znodes;
   }
 
   public UserSubtrees subtreesOf(ResourceID user, ResourceID cluster) {
     boolean isSynced = resources.isSynced();
-    var znodes =
-        znodesOf(user)
-            .filter(znode -> znode.getSpec() != null)
-            .filter(znode -> EnsembleLookup.refersTo(cluster, znode, znode.getSpec().clusterRef()))
-            .toList();
-    var ids = znodes.stream().map(ResourceID::fromResource).collect(Collectors.toSet());
+    var znodes = new ArrayList<ZookeeperZnode>();
     var entries = new HashMap<ResourceID, SubtreeEntry>();
-    subtrees.forEach((znode, entry) -> {
-      if (ids.contains(znode) || entry.hasUser(user)) {
-        entries.put(znode, entry);
+    for (var id : findZnodes(user)) {
+      var znode =
+          resources.findZnode(id).filter(found -> TenantResources.belongsTo(found, cluster));
+      znode.ifPresent(znodes::add);
+      var entry = subtrees.get(id);
+      if (entry != null && (znode.isPresent() || entry.isProvisioned())) {
+        entries.put(id, entry);
       }
-    });
+    }
     return new UserSubtrees(user, cluster, isSynced, znodes, entries);
   }
 

@@ -115,7 +115,9 @@ final class SubtreeWriter {
         session,
         tree,
         users,
-        name -> dependencies.index().isPermanentlyDeleted(name, facts.now()),
+        name ->
+            !users.existing().contains(name)
+                && dependencies.index().isPermanentlyDeleted(name, facts.now()),
         name -> removesAnyUser && users.find(name).isEmpty() && !facts.isAwaitingReconcile(name));
   }
 

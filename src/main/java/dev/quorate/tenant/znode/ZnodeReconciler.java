@@ -40,6 +40,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -172,9 +173,9 @@ public final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
             new SubtreeWriter.Dependencies(observer, index, scheduler, sessions), facts, session);
     var rule = new ZnodeStatusRule(facts);
     return switch (plan) {
-      case ZnodePlan.Wait(ConditionValue cause) ->
+      case ZnodePlan.Wait(ConditionValue cause, Duration delay) ->
           isNew(znode)
-              ? requeueAfter(ResourceRequeueDelays.SOON)
+              ? requeueAfter(delay)
               : waitFor(znode, cause, isStatusCurrent(znode), context);
       case ZnodePlan.Reject(ConditionValue cause) -> {
         markAsRejected(znode);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record IssuedUser(String uid, String revokeIn, List<String> logins, List<String> paths) {
-  public static final IssuedUser NONE = new IssuedUser("", "", List.of(), List.of());
+  static final IssuedUser NONE = new IssuedUser("", "", List.of(), List.of());
 
   private static final ObjectMapper JSON = new ObjectMapper();
 

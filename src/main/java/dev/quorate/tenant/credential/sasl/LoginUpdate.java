@@ -47,7 +47,7 @@ public record LoginUpdate(
     Instant now) {
   private static final int MAX_TENANT_PASSWORD_BYTES = 256;
 
-  public static String requestId(ZookeeperUser user, String annotation) {
+  static String requestId(ZookeeperUser user, String annotation) {
     return SaslLogin.requestId(OwnedObjectMetadata.annotation(user, annotation));
   }
 
@@ -66,7 +66,7 @@ public record LoginUpdate(
     return !user.getMetadata().getNamespace().equals(ensemble.names().namespace());
   }
 
-  public Map<String, String> published() {
+  Map<String, String> published() {
     return userSecret.map(Secret::getData).orElseGet(Map::of);
   }
 

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 public final class RecordLayout {
   private RecordLayout() {}
 
-  public static int size(Map<String, String> entries) {
+  static int size(Map<String, String> entries) {
     return entries.entrySet().stream().mapToInt(RecordLayout::size).sum();
   }
 
   /** Allows for the separators in the copy of the record. */
-  public static int size(Map.Entry<String, String> entry) {
+  static int size(Map.Entry<String, String> entry) {
     return entry.getKey().length() + entry.getValue().length() + 2;
   }
 

@@ -68,7 +68,7 @@ public final class RecordSecrets {
   }
 
   /** Returns the same object until an entry changes. */
-  public synchronized SortedMap<String, String> read(Ensemble ensemble) {
+  synchronized SortedMap<String, String> read(Ensemble ensemble) {
     var maxAge = Duration.ofSeconds(Math.max(1, size / BYTES_READ_PER_SECOND));
     if (!isLoaded || System.nanoTime() - loadedAtNanos >= maxAge.toNanos()) {
       load(ensemble);
@@ -77,7 +77,7 @@ public final class RecordSecrets {
   }
 
   /** Like {@link #read}, but misses the changes of others. */
-  public synchronized SortedMap<String, String> lastRead(Ensemble ensemble) {
+  synchronized SortedMap<String, String> lastRead(Ensemble ensemble) {
     return isLoaded ? entries : read(ensemble);
   }
 
@@ -129,8 +129,7 @@ public final class RecordSecrets {
   }
 
   /** Writes a change, and returns whether it changed an entry. Repeats it after a conflict. */
-  public synchronized boolean update(
-      Ensemble ensemble, UnaryOperator<SortedMap<String, String>> change) {
+  synchronized boolean update(Ensemble ensemble, UnaryOperator<SortedMap<String, String>> change) {
     for (int attempt = 1; ; attempt++) {
       var current = read(ensemble);
       var next = change.apply(current);
@@ -184,7 +183,7 @@ public final class RecordSecrets {
   }
 
   /** Makes the Secrets that were last read follow the retention of the voters' PVCs. */
-  public synchronized void updateOwners(Ensemble ensemble) {
+  synchronized void updateOwners(Ensemble ensemble) {
     var desired = AuthSecrets.emptyRecord(ensemble, kind, 0).getMetadata().getOwnerReferences();
     for (var number : List.copyOf(parts.keySet())) {
       var secret = parts.get(number).secret();

@@ -22,13 +22,13 @@ public final class UserConnectionDetails {
   private UserConnectionDetails() {}
 
   /** A user without any path gets no keys that depend on the chroot. */
-  public static SortedMap<String, String> withoutChroot(String login, CachedEnsemble ensemble) {
+  static SortedMap<String, String> withoutChroot(String login, CachedEnsemble ensemble) {
     var details = of(login, ensemble, "");
     details.keySet().removeIf(key -> CHROOT_DEPENDENT_KEYS.stream().anyMatch(key::endsWith));
     return details;
   }
 
-  public static SortedMap<String, String> of(String login, CachedEnsemble ensemble, String chroot) {
+  static SortedMap<String, String> of(String login, CachedEnsemble ensemble, String chroot) {
     var entries = connectionEntries(login, ensemble, chroot);
     var details =
         UserIdentity.isSasl(login)

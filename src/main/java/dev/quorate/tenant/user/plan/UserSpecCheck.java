@@ -47,7 +47,7 @@ public final class UserSpecCheck {
   }
 
   /** Returns whether the ensemble can give credentials to a user of this type now. */
-  public static boolean isAccepted(ZookeeperUserSpec user, CachedEnsemble cached) {
+  static boolean isAccepted(ZookeeperUserSpec user, CachedEnsemble cached) {
     var type = user.type();
     return type != null
         && (type != UserType.SASL || cached.ensemble().auth().sasl().isPresent())

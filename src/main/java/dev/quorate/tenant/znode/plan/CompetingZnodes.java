@@ -124,7 +124,7 @@ public record CompetingZnodes(
   }
 
   /** Returns whether this resource is the quota for a tenant that the ensemble lists by name. */
-  public boolean isQuotaOfTenant(Ensemble ensemble) {
+  boolean isQuotaOfTenant(Ensemble ensemble) {
     var tenant = ZnodePath.namespaceOf(ZnodePath.of(znode));
     return sharesItsSubtree(znode)
         && znode.getSpec().quota() != null
@@ -221,7 +221,7 @@ public record CompetingZnodes(
    * Returns the name of the enclosing resource if it protects all of its znodes and this one does
    * not. It would rewrite the ACLs of this subtree as soon as this resource is deleted.
    */
-  public Optional<String> findStricterOuterZnode() {
+  Optional<String> findStricterOuterZnode() {
     return candidates.stream()
         .filter(
             other -> other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace()))

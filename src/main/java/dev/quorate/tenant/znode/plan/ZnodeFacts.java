@@ -71,7 +71,7 @@ public record ZnodeFacts(
    * Returns empty for a new subtree. Falls back to {@code spec.adopt}, because earlier releases did
    * not save the origin.
    */
-  public Optional<RootZnodeOrigin> rootOrigin() {
+  Optional<RootZnodeOrigin> rootOrigin() {
     var assumed = isAdopted() ? RootZnodeOrigin.FOUND : RootZnodeOrigin.MADE;
     return isProvisioned()
         ? Optional.of(storedState().flatMap(SavedSubtreeState::rootOrigin).orElse(assumed))

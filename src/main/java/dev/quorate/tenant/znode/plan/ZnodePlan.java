@@ -4,13 +4,18 @@ import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.tenant.acl.DesiredSubtree;
 import dev.quorate.tenant.acl.RootZnodeOrigin;
 import dev.quorate.tenant.acl.UserIdentities;
+import java.time.Duration;
 import java.util.Optional;
 
 /** What to do for a ZookeeperZnode. */
 public sealed interface ZnodePlan {
 
-  /** A user in the spec, or a resource above the path, has not been reconciled yet. */
-  record Wait(ConditionValue cause) implements ZnodePlan {}
+  /**
+   * A user in the spec, or a resource above the path, has not been reconciled yet.
+   *
+   * @param delay when to look again
+   */
+  record Wait(ConditionValue cause, Duration delay) implements ZnodePlan {}
 
   /** The resource does not get its path. */
   record Reject(ConditionValue cause) implements ZnodePlan {}

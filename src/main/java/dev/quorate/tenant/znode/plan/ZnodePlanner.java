@@ -6,6 +6,7 @@ import dev.quorate.ensemble.validation.NamespaceReference.Target;
 import dev.quorate.model.Reason;
 import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.SpecTypeErrors;
 import dev.quorate.tenant.acl.DesiredSubtree;
 import dev.quorate.tenant.acl.RootZnodeOrigin;
@@ -19,6 +20,7 @@ import dev.quorate.zookeeper.znode.Permission;
 import dev.quorate.zookeeper.znode.ZnodeBrowser;
 import dev.quorate.zookeeper.znode.ZnodeWithAcl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,18 +41,29 @@ public record ZnodePlanner(ZnodeFacts facts) {
     if (violation.isPresent()) {
       return reject(violation.get());
     }
-    var awaited = findAwaitedResource();
-    if (awaited.isPresent()) {
-      var message = "waiting for the operator to reconcile " + awaited.get();
-      return new ZnodePlan.Wait(ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message));
-    }
     var users = UserReferences.all(facts.znode());
+    for (var user : users) {
+      if (facts.users().isAwaitingReconcile(user, facts.ensemble().id())) {
+        // The user's reconciliation requeues this resource.
+        return waitFor(
+            "ZookeeperUser " + EnsembleLookup.format(user), ResourceRequeueDelays.WHILE_WAITING);
+      }
+    }
+    var outer = facts.competitors().findPendingOuterZnode();
+    if (outer.isPresent() && !facts.isProvisioned()) {
+      return waitFor(outer.get(), ResourceRequeueDelays.SOON);
+    }
     var missing =
         findUserProblem(users.stream().filter(this::isRequired)).or(this::findRootProblem);
     if (missing.isPresent()) {
       return reject(missing.get());
     }
     return planRoot(new ZnodeSpecResolver(facts).resolve(), findUserProblem(users.stream()));
+  }
+
+  private static ZnodePlan waitFor(String resource, Duration delay) {
+    var message = "waiting for the operator to reconcile " + resource;
+    return new ZnodePlan.Wait(ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message), delay);
   }
 
   /** Plans for a resource whose spec cannot be applied. */
@@ -92,15 +105,6 @@ public record ZnodePlanner(ZnodeFacts facts) {
                 ensemble)
                 .stream())
         .findFirst();
-  }
-
-  private Optional<String> findAwaitedResource() {
-    return UserReferences.all(facts.znode()).stream()
-        .filter(user -> facts.users().isAwaitingReconcile(user, facts.ensemble().id()))
-        .map(user -> "ZookeeperUser " + EnsembleLookup.format(user))
-        .findFirst()
-        .or(() ->
-            facts.isProvisioned() ? Optional.empty() : facts.competitors().findPendingOuterZnode());
   }
 
   /**
