@@ -20,6 +20,7 @@ import dev.quorate.tenant.shared.revocation.RevocationJobs;
 import dev.quorate.tenant.shared.revocation.RevocationStores;
 import dev.quorate.tenant.user.CaSecretCache;
 import dev.quorate.tenant.user.DeletedUserSweeper;
+import dev.quorate.tenant.user.UserLocks;
 import dev.quorate.tenant.user.UserObserver;
 import dev.quorate.tenant.user.UserReconciler;
 import dev.quorate.tenant.user.UserWriter;
@@ -31,7 +32,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -94,14 +94,14 @@ public final class UserAndZnodeControllers implements AutoCloseable {
             clock);
     var planner = new UserPlanner(dependencies.passwordGenerator(), UserIdentity::newSubjectSuffix);
     var writer = new UserWriter(client, stores, index, clock);
-    var lock = new ReentrantReadWriteLock();
-    sweeper = new DeletedUserSweeper(observer, planner, writer, lock.writeLock());
+    var locks = new UserLocks();
+    sweeper = new DeletedUserSweeper(observer, planner, writer, locks);
     var userStatus =
         StatusReporter.of(client, clock, sink, resources::users, ZookeeperUserSpec::clusterRef);
     var users =
         loops.add(
             ZookeeperUser.class,
-            new UserReconciler(observer, planner, writer, userStatus, lock.readLock(), clock),
+            new UserReconciler(observer, planner, writer, userStatus, locks, clock),
             (namespace, name) -> {
               index.removeUser(new ResourceID(name, namespace));
               sweeper.onUserDeleted();

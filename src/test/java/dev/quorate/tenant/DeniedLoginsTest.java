@@ -131,6 +131,16 @@ class DeniedLoginsTest {
   }
 
   @Test
+  void deletedUserIsDeniedEvenIfItsReferenceIsBlank() {
+    var login = create("shop", "app", "Password");
+    fixture.applyUserOf("' '", "shop", "app", "Password");
+
+    deleteUser("shop", "app");
+
+    awaitDenied(login);
+  }
+
+  @Test
   void tenantGetsOnlyItsOwnLoginsDenied() throws Exception {
     var own = create("shop", "app", "Password");
     var foreign =

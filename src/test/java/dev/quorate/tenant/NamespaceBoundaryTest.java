@@ -17,6 +17,19 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class NamespaceBoundaryTest extends UserZnodeTestBase {
+
+  @Test
+  void userThatNeverHadCredentialsCanBeDeletedAfterItsNamespaceWasRemoved() {
+    fixture.user("bi", "blocked", "Sasl");
+    fixture.await(() -> assertThat(fixture.userReadyText("bi", "blocked")).contains("InvalidSpec"));
+    fixture.admitOnly("shop");
+    try {
+      delete(fixture.user("bi", "blocked"));
+    } finally {
+      fixture.admitOnly("*");
+    }
+  }
+
   private static final String DENIED = "False NamespaceNotAdmitted ";
 
   @BeforeEach

@@ -7,8 +7,8 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.local.api.ApiServer;
+import dev.quorate.model.kubernetes.Conditions;
 import dev.quorate.model.kubernetes.Labels;
-import dev.quorate.testing.ReportedStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -82,20 +82,22 @@ final class BenchCluster implements AutoCloseable {
     return local.client().resources(type).inNamespace(NAMESPACE);
   }
 
-  /** Reports after each change of a ZookeeperCluster whether it is Ready. */
-  Watch watchReady(String cluster, Consumer<Boolean> listener) {
+  /** Reports the cause whenever a ZookeeperCluster is not Ready, or cannot be watched. */
+  Watch watchReady(String cluster, Consumer<String> onNotReady) {
     return resources(ZookeeperCluster.class)
         .withName(cluster)
         .watch(
             new Watcher<>() {
               @Override
               public void eventReceived(Action action, ZookeeperCluster resource) {
-                listener.accept(ReportedStatus.of(resource).isReady());
+                Conditions.find(resource.getStatus().conditions(), "Ready")
+                    .filter(ready -> !Conditions.isTrue(ready))
+                    .ifPresent(ready -> onNotReady.accept(ready.reason() + ": " + ready.message()));
               }
 
               @Override
               public void onClose(WatcherException cause) {
-                listener.accept(false);
+                onNotReady.accept(cause.getMessage());
               }
             });
   }

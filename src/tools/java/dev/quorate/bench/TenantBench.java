@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -90,10 +90,10 @@ final class TenantBench implements Benchmark {
     cluster.awaitReady(name);
     maxThreads = 0;
     var costs = new LinkedHashMap<String, Cost>();
-    var wasUnready = new AtomicBoolean();
+    var notReady = new CopyOnWriteArraySet<String>();
     try (var users = cluster.resources(ZookeeperUser.class).inform();
         var znodes = cluster.resources(ZookeeperZnode.class).inform();
-        var _ = cluster.watchReady(name, isReady -> wasUnready.compareAndSet(false, !isReady))) {
+        var _ = cluster.watchReady(name, notReady::add)) {
       var names = IntStream.range(0, pairs).mapToObj(number -> name + "-" + number).toList();
       var rotated = names.subList(0, pairs / 3);
       var deleted = names.subList(pairs - pairs / 3, pairs);
@@ -121,8 +121,9 @@ final class TenantBench implements Benchmark {
       table.addRow(
           pairs + " pairs: ensemble not Ready",
           PerformanceTarget.max(0, "times"),
-          Samples.of("times", wasUnready.get() ? 1 : 0));
+          Samples.of("times", notReady.size()));
     }
+    notReady.forEach(table::addNote);
     table.addRow(pairs + " pairs: most threads", Samples.of("", maxThreads));
     costs.forEach((phase, cost) -> {
       var label = "%d pairs, %s one: ".formatted(pairs, phase);

@@ -82,7 +82,7 @@ public record KnownUsers(
       var user = known.cluster().equals(cluster) ? known.identity().orElse(null) : null;
       if (user != null && (isAdmitted.test(id) || isGranted.test(user.name()))) {
         // A user with a revoked login has no login until it is reconciled again.
-        boolean isRevoked = user.logins().stream().anyMatch(revocations::isRevoked);
+        boolean isRevoked = revocations.hasRevokedLogin(user);
         identities.put(user.name(), isRevoked ? UserIdentity.revoked(user.name()) : user);
       }
     });

@@ -22,17 +22,30 @@ public final class SessionPool implements AutoCloseable {
   private final Function<CachedEnsemble, TreeSession> sessionFactory;
   private final List<Lease> lendable = new ArrayList<>();
 
-  /** An open session. The pool's lock guards the number of borrowers. */
-  private static final class Lease {
+  /** A session that its first borrower opens. The pool's lock guards the number of borrowers. */
+  private final class Lease {
     private final CachedEnsemble ensemble;
     private final boolean isShared;
-    private final TreeSession session;
     private int borrowers;
+    private TreeSession session;
 
-    Lease(CachedEnsemble ensemble, boolean isShared, TreeSession session) {
+    Lease(CachedEnsemble ensemble, boolean isShared) {
       this.ensemble = ensemble;
       this.isShared = isShared;
-      this.session = session;
+    }
+
+    /** Reads the credentials from the API server, so it must not run under the pool's lock. */
+    synchronized TreeSession open() {
+      if (session == null) {
+        session = sessionFactory.apply(ensemble);
+      }
+      return session;
+    }
+
+    synchronized void close() {
+      if (session != null) {
+        session.close();
+      }
     }
 
     /** Returns whether a new session would have the same addresses and credentials. */
@@ -59,19 +72,29 @@ public final class SessionPool implements AutoCloseable {
     return lend(ensemble, false);
   }
 
-  private synchronized TreeSession lend(CachedEnsemble ensemble, boolean isShared) {
+  private TreeSession lend(CachedEnsemble ensemble, boolean isShared) {
+    var lease = take(ensemble, isShared);
+    try {
+      return lease.open().borrow(() -> giveBack(lease));
+    } catch (RuntimeException e) {
+      giveBack(lease);
+      throw e;
+    }
+  }
+
+  private synchronized Lease take(CachedEnsemble ensemble, boolean isShared) {
     var lease =
         lendable.stream()
             .filter(open -> open.isShared == isShared && (isShared || open.borrowers == 0))
             .filter(open -> open.fits(ensemble))
             .findFirst()
-            .orElseGet(() -> open(ensemble, isShared));
+            .orElseGet(() -> addLease(ensemble, isShared));
     lease.borrowers++;
-    return lease.session.borrow(() -> giveBack(lease));
+    return lease;
   }
 
-  private Lease open(CachedEnsemble ensemble, boolean isShared) {
-    var lease = new Lease(ensemble, isShared, sessionFactory.apply(ensemble));
+  private Lease addLease(CachedEnsemble ensemble, boolean isShared) {
+    var lease = new Lease(ensemble, isShared);
     lendable.add(lease);
     CompletableFuture.delayedExecutor(
             LENDING_PERIOD.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
@@ -86,7 +109,7 @@ public final class SessionPool implements AutoCloseable {
       isUnused = --lease.borrowers == 0 && !lendable.contains(lease);
     }
     if (isUnused) {
-      lease.session.close();
+      lease.close();
     }
   }
 
@@ -96,7 +119,7 @@ public final class SessionPool implements AutoCloseable {
       isUnused = lendable.remove(lease) && lease.borrowers == 0;
     }
     if (isUnused) {
-      lease.session.close();
+      lease.close();
     }
   }
 

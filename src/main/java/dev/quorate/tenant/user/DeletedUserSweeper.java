@@ -21,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -45,20 +44,14 @@ public final class DeletedUserSweeper implements AutoCloseable {
   private final UserObserver observer;
   private final UserPlanner planner;
   private final UserWriter writer;
-  private final Lock lock;
+  private final UserLocks locks;
 
-  /**
-   * Creates the sweeper.
-   *
-   * @param lock excludes reconciliations, so that a revocation cannot end the new credentials of a
-   *     successor
-   */
   public DeletedUserSweeper(
-      UserObserver observer, UserPlanner planner, UserWriter writer, Lock lock) {
+      UserObserver observer, UserPlanner planner, UserWriter writer, UserLocks locks) {
     this.observer = observer;
     this.planner = planner;
     this.writer = writer;
-    this.lock = lock;
+    this.locks = locks;
   }
 
   public void start() {
@@ -130,6 +123,7 @@ public final class DeletedUserSweeper implements AutoCloseable {
     var detector = new CascadingDeletionDetector(writer.client());
     boolean isCascade = detector.isCascade(absent.getFirst(), cached.id());
     for (var user : absent) {
+      var lock = locks.of(user);
       lock.lock();
       try {
         var facts = observer.observeAbsent(user, cached);

@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.validation.rule.SaslRules;
+import dev.quorate.model.Reason;
 import dev.quorate.model.SaslLogin;
 import dev.quorate.model.kubernetes.ConditionValue;
 import dev.quorate.model.kubernetes.Labels;
@@ -54,14 +55,13 @@ public record UserObserver(
     Function<String, OptionalLong> memberRevision,
     InstantSource clock) {
 
+  private static final ConditionValue DELETED =
+      ConditionValue.ofFalse(Reason.DELETION_WAITS, "the user is being deleted");
+
   UserFacts observe(ZookeeperUser user) {
     var now = clock.instant();
     var reference = user.getSpec() == null ? null : user.getSpec().clusterRef();
-    // A lookup makes the ensemble enforce access rules, which an invalid user must not cause.
-    var lookup =
-        UserSpecCheck.findViolation(user)
-            .<EnsembleLookup.Result>map(EnsembleLookup.Result.NotReady::new)
-            .orElseGet(() -> ensembles.find(user, reference));
+    var lookup = lookUp(user);
     var previous =
         IssuedFor.of(user)
             .map(IssuedFor::cluster)
@@ -73,6 +73,18 @@ public record UserObserver(
     var cause = new CascadingDeletionDetector(client()).findDepartureCause(user, id, now);
     var left = new ClusterReferenceSpec(id.getName(), id.getNamespace().orElseThrow());
     return observe(user, left, ensembles.find(user, left), Optional.of(cause), now);
+  }
+
+  /**
+   * A lookup makes the ensemble enforce access rules, which an invalid user must not cause. It can
+   * also fail for a wrong reference, which must not hold up a deletion.
+   */
+  private EnsembleLookup.Result lookUp(ZookeeperUser user) {
+    var obstacle =
+        user.isMarkedForDeletion() ? Optional.of(DELETED) : UserSpecCheck.findViolation(user);
+    return obstacle.isPresent()
+        ? new EnsembleLookup.Result.NotReady(obstacle.get())
+        : ensembles.find(user, user.getSpec().clusterRef());
   }
 
   private UserFacts observe(
@@ -165,12 +177,14 @@ public record UserObserver(
       Optional<ConditionValue> superuserBlocker,
       CaSecrets caSecrets) {
     var store = stores.of(cached);
+    var registered = store.findIssued(nameOf(user));
+    store.onUserFound();
     return new EnsembleFacts(
         cached,
         store.read(),
         store.secretName(),
         store.denials(),
-        store.findIssued(nameOf(user)),
+        registered,
         logins,
         loadedRevision,
         superuserBlocker,

@@ -30,15 +30,12 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 
 /**
  * Reconciles ZookeeperUser resources. Each user gets a Secret with the credentials and connection
  * details that its application needs. A reconciliation observes, plans and writes until a plan ends
  * with the status.
- *
- * @param lock excludes the {@link DeletedUserSweeper}
  */
 @ControllerConfiguration(
     name = "zookeeperuser",
@@ -49,7 +46,7 @@ public record UserReconciler(
     UserPlanner planner,
     UserWriter writer,
     StatusReporter statusReporter,
-    Lock lock,
+    UserLocks locks,
     InstantSource clock)
     implements Reconciler<ZookeeperUser> {
 
@@ -64,6 +61,7 @@ public record UserReconciler(
       return UpdateControl.noUpdate();
     }
     UserPlan.Outcome outcome;
+    var lock = locks.of(user);
     lock.lock();
     try {
       outcome = runPlans(user);

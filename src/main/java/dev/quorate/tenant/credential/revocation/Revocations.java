@@ -95,6 +95,17 @@ public final class Revocations {
     return !fingerprints.isEmpty() && fingerprints.contains(Revocation.fingerprint(login));
   }
 
+  /** Only a SASL login can be in the entry of a different user, which saves most of the hashing. */
+  public boolean hasRevokedLogin(UserIdentity user) {
+    boolean hasEntry = contains(user.name());
+    for (var login : user.logins()) {
+      if ((hasEntry || UserIdentity.isSasl(login)) && isRevoked(login)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns whether the password was revoked for this name, with either type of user. */
   public boolean isPasswordRevoked(String name, String password) {
     return isRevoked(UserIdentity.passwordLogin(name, password))

@@ -196,7 +196,7 @@ final class RevocationJob {
     }
     var identity =
         index.findUser(id).flatMap(KnownUser::identity).orElse(UserIdentity.revoked(name));
-    return identity.logins().stream().noneMatch(record::isRevoked)
+    return !record.hasRevokedLogin(identity)
         && index.subtreesOf(id, cached.id()).containOnly(identity);
   }
 

@@ -123,12 +123,7 @@ public final class RevocationStore {
 
   /** Returns an entry without a UID if the name is not in the record of issued users. */
   public IssuedUser findIssued(String name) {
-    var entry = IssuedUser.parse(issuedSecrets.read(ensemble).getOrDefault(name, ""));
-    // The ensemble's data may deny the login of this user even without a record.
-    if (!hasUsers.getAndSet(true)) {
-      listener.run();
-    }
-    return entry;
+    return IssuedUser.parse(issuedSecrets.read(ensemble).getOrDefault(name, ""));
   }
 
   /** Sends no request after the first one. */
@@ -156,6 +151,13 @@ public final class RevocationStore {
           change.accept(next);
           return next;
         });
+  }
+
+  /** Reports that the ensemble has a user, whose login its data may deny even without a record. */
+  public void onUserFound() {
+    if (!hasUsers.getAndSet(true)) {
+      listener.run();
+    }
   }
 
   boolean hasUsers() {

@@ -77,10 +77,7 @@ record Registration(UserFacts facts) {
       entry = entry.plus(facts.claimed().logins(facts.now()).toList());
     }
     entry = entry.plus(facts.lastLogins()).plus(saslPasswords(ensemble)).plus(newLogins);
-    // The finalizer is enough until the user has credentials.
-    boolean isNeeded =
-        facts.isNamespaced() || !entry.logins().isEmpty() || facts.ownedSecret().isPresent();
-    return entry.equals(last) || !isNeeded ? List.of() : List.of(new UserWrite.Register(entry));
+    return entry.equals(last) ? List.of() : List.of(new UserWrite.Register(entry));
   }
 
   /** The members' Secret forgets a replaced password, but an older copy of it can be restored. */

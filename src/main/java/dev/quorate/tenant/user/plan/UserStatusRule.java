@@ -10,25 +10,23 @@ import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.tenant.credential.IssuedCredentials;
-import dev.quorate.tenant.credential.KnownUser;
 import dev.quorate.tenant.credential.UserIdentity;
-import dev.quorate.tenant.credential.sasl.SaslLogins;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
- * Decides what a user reports. Its existing credentials stay valid while it is blocked or its
- * ensemble is unavailable, so they also stay in the status and in the ACLs.
+ * Ends a plan with the status of a user. Each method stands for one situation. If the operator
+ * cannot write the Secret, the credentials that it already has stay valid, so the status keeps
+ * showing them.
  */
 record UserStatusRule(UserFacts facts) {
 
   /** No informer watches the Secret of {@code spec.passwordSecretName}. */
   private static final Duration PASSWORD_POLL_INTERVAL = Duration.ofSeconds(30);
 
+  /** The Secret has been written. */
   UserPlan.Report issued(
       IssuedCredentials credentials, ConditionValue ready, List<ClusterEvent> events) {
     return new UserPlan.Report(
@@ -58,7 +56,10 @@ record UserStatusRule(UserFacts facts) {
         : unavailable(cause);
   }
 
-  /** The status keeps the identity of a lost Secret, so that it gets its grace period later. */
+  /**
+   * The ensemble serves clients, but would not accept new credentials. The status keeps the
+   * identity of a deleted Secret, so that it gets its grace period later.
+   */
   UserPlan whileAclsCannotChange(ConditionValue cause) {
     if (!hasLostSecret()) {
       return unavailable(cause);
@@ -73,6 +74,7 @@ record UserStatusRule(UserFacts facts) {
     return facts.reportedIdentity().isPresent() && facts.ownedSecret().isEmpty();
   }
 
+  /** The ensemble cannot be used, which also holds up a requested revocation. */
   UserPlan unavailable(ConditionValue cause) {
     return blocked(withRevocation(cause));
   }
@@ -84,45 +86,15 @@ record UserStatusRule(UserFacts facts) {
         : cause;
   }
 
-  /** Leaves the Secret as it is. */
+  /** The Secret stays as it is, for a cause that does not hold up a revocation. */
   UserPlan blocked(ConditionValue cause) {
-    // The status may show a SASL login that the members' Secret does not confirm.
-    var shown = identityInSecret(_ -> true).filter(identity -> !identity.isRevoked());
+    var existing = new ExistingIdentity(facts);
+    var shown = existing.forStatus();
     var notAfter = shown.map(_ -> facts.user().getStatus()).map(ZookeeperUserStatus::notAfter);
     return new UserPlan(
-        UserFacts.clusterOf(facts.user()).map(this::rememberSecret).stream().toList(),
+        UserFacts.clusterOf(facts.user()).map(existing::remember).stream().toList(),
         new UserPlan.Report(
             cause, shown.map(UserIdentity::toDisplayString), notAfter, List.of(), delay(cause)));
-  }
-
-  private UserWrite rememberSecret(ResourceID cluster) {
-    var claimed = facts.claimed();
-    var logins = facts.ensemble().map(EnsembleFacts::logins).orElse(SaslLogins.NONE);
-    var identity =
-        isSecretTrusted() && claimed.predates(claimed.revocations().of(facts.name()))
-            ? Optional.of(UserIdentity.revoked(facts.name()))
-            : identityInSecret(login -> logins.confirms(facts.user(), login));
-    var certificateSince = facts.known().flatMap(KnownUser::certificateSince);
-    return new UserWrite.Remember(
-        new KnownUser(cluster, identity, certificateSince, facts.unpublished()));
-  }
-
-  /**
-   * Anyone who can write Secrets in the user's namespace can claim a login. That claim counts only
-   * if the namespace has access to the ensemble, or had access when the login was issued.
-   */
-  private boolean isSecretTrusted() {
-    return facts.ownedSecret().isPresent()
-        && (!facts.isDenied() || facts.reportedIdentity().isPresent());
-  }
-
-  private Optional<UserIdentity> identityInSecret(Predicate<String> ownsSaslLogin) {
-    return isSecretTrusted()
-        ? facts
-            .claimed()
-            .accepted(ownsSaslLogin, facts.now())
-            .findIdentity(facts.name(), facts.now())
-        : Optional.empty();
   }
 
   private Duration delay(ConditionValue ready) {
