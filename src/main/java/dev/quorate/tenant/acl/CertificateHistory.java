@@ -10,11 +10,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Since when a certificate exists for each subject that has a grant in a subtree. A user that is
- * created again gets the subject of its predecessor, so the ACLs cannot tell the two apart. Its
- * Secret can: it has had that subject for a shorter time, unless it was restored with the user.
+ * Detects recreated Certificate users, whose predecessor's certificate still has access to a
+ * subtree. Both have the same subject, so the ACLs cannot tell them apart. This history records
+ * when the subtree first had each subject: a Secret that got the subject later belongs to a
+ * successor.
  *
- * @param knownSince the time for each login
+ * @param knownSince when the operator first saw each certificate login with a grant in the subtree
  */
 public record CertificateHistory(SortedMap<String, Instant> knownSince) {
   static final CertificateHistory NONE = new CertificateHistory(new TreeMap<>());
@@ -24,7 +25,7 @@ public record CertificateHistory(SortedMap<String, Instant> knownSince) {
   }
 
   /**
-   * Returns the history of the users that have a grant now. It keeps those that are absent.
+   * Returns the history of the users that have a grant now, including those that no longer exist.
    *
    * @param issuedAt returns when the Secret of the named user got its current login
    */
@@ -50,7 +51,7 @@ public record CertificateHistory(SortedMap<String, Instant> knownSince) {
     return new CertificateHistory(next);
   }
 
-  /** Returns the users whose subject is also in an earlier certificate, each with its own time. */
+  /** Returns the recreated users, each with the time at which its Secret got the subject. */
   public Map<String, Instant> findSuccessors(
       UserIdentities users, Function<String, Optional<Instant>> issuedAt) {
     var successors = new TreeMap<String, Instant>();

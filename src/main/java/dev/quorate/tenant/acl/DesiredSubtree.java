@@ -32,12 +32,13 @@ public record DesiredSubtree(
    * The effects of other resources on a subtree.
    *
    * @param nestedPaths the paths below this subtree that belong to other resources
-   * @param requestedPaths the paths below this subtree whose resources have not got them yet. The
-   *     grants of this subtree could lock out their clients, but rotations and revocations must
-   *     reach them.
-   * @param guardedParents the znodes of a tenant that have a child of the ensemble's namespace
-   * @param foreignAncestors the ancestors whose ACLs a different resource decides, or the rule that
-   *     it has left
+   * @param requestedPaths the paths below this subtree that other resources request but do not
+   *     manage yet. The grants of this subtree could lock out their clients, but rotations and
+   *     revocations must reach them.
+   * @param guardedParents the znodes in a tenant's subtree with a child that a resource of the
+   *     ensemble's namespace manages, and that the tenant must not delete
+   * @param foreignAncestors the ancestors whose ACLs this resource must not change, because a
+   *     different resource manages them, or the members protect them as part of a different subtree
    */
   public record Neighbors(
       Set<String> nestedPaths,
@@ -52,7 +53,7 @@ public record DesiredSubtree(
     }
   }
 
-  /** Servers check a deletion against the parent's ACL, so a guarded parent must not allow one. */
+  /** Removes Delete and Admin from a guarded parent, whose ACL decides who may delete a child. */
   public List<AclEntry> restrict(String znode, List<AclEntry> acl) {
     return neighbors.guardedParents().contains(znode)
         ? AclPolicy.limit(acl, Set.of(Permission.READ, Permission.WRITE, Permission.CREATE))

@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The recorded rules of a path and its ancestors. A path is <em>gated</em> if its nearest rule is
- * {@link SubtreeRule#EVERYTHING}, so that the members keep others out whatever the ACLs below
- * allow.
+ * The protection rules that the ensemble's data has for a path and its ancestors, and that the
+ * members enforce. A znode is <em>gated</em> if the nearest rule at or above it is {@link
+ * SubtreeRule#EVERYTHING}: a request then also needs its permission in the ACL of that rule's path.
  */
 public record PathRules(String path, Map<String, SubtreeRule> byPath) {
   public PathRules {
@@ -20,7 +20,7 @@ public record PathRules(String path, Map<String, SubtreeRule> byPath) {
     return Optional.ofNullable(byPath.get(path));
   }
 
-  /** Returns whether the path is gated by its own ACL. */
+  /** Returns whether the rule that gates the path is its own, and not that of an ancestor. */
   public boolean hasOwnGate() {
     return byPath.get(path) == SubtreeRule.EVERYTHING;
   }

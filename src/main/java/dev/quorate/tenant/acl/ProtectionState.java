@@ -11,12 +11,13 @@ import java.util.stream.Stream;
  * Removing the field from a manifest never lowers the protection.
  */
 public enum ProtectionState {
-  /** Top, also by default, because the path was adopted or an earlier release provisioned it. */
+  /** Only the top znode, also by default: the path was adopted, or is from an earlier release. */
   TOP,
 
-  /** Top until the subtree has an owner, and the spec no longer asks for Top. */
+  /** Like {@link #TOP}, but becomes {@link #EVERYTHING} with an owner, unless the spec has Top. */
   DEFERRED,
 
+  /** The whole subtree is protected. */
   EVERYTHING;
 
   /** Parses an annotation value. Earlier releases wrote none. */
@@ -39,7 +40,7 @@ public enum ProtectionState {
     return isAdopted ? TOP : DEFERRED;
   }
 
-  /** Corrects a saved state that is missing or older than the rule or the status. */
+  /** Corrects a lost or outdated saved state if the members or the status show Everything. */
   public ProtectionState recover(ZookeeperZnode znode, PathRules rules) {
     boolean isReported =
         znode.getStatus() != null && znode.getStatus().protect() == ZnodeProtection.EVERYTHING;

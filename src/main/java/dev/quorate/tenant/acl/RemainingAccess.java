@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The first few deleted or replaced ZookeeperUsers whose credentials are still in the ACLs of a
- * subtree.
+ * subtree. A walk collects them, so that the Protected condition can report them.
  *
  * @param departed the names of the users that no longer exist, or that the spec no longer names
  * @param recreated the names of the users with a login that their Secret does not list, such as the
@@ -34,7 +34,7 @@ public record RemainingAccess(List<String> departed, List<String> recreated) {
     recreated = recreated.stream().distinct().sorted().limit(MAX_USERS).toList();
   }
 
-  /** Returns a copy that includes the user of this entry, if it is such a user. */
+  /** Returns a copy that includes the entry's user if it is departed or recreated. */
   public RemainingAccess plus(AclEntry entry, AclPolicy policy, UserIdentities users) {
     var name = policy.findUserName(entry, users).orElse("");
     if (UserIdentity.isPlaceholder(entry)) {
@@ -75,7 +75,8 @@ public record RemainingAccess(List<String> departed, List<String> recreated) {
    * Adds these users to a Protected condition, with the commands that end their access.
    *
    * @param dismissed the current value of the annotation {@code revoke-users}
-   * @param successors see {@link CertificateHistory#findSuccessors}
+   * @param successors the recreated users that share their certificate subject with a predecessor,
+   *     each with the time at which it got that subject
    */
   public ConditionValue addTo(
       ConditionValue protection,

@@ -12,7 +12,8 @@ import java.util.TreeSet;
  *
  * @param granted the names of the users to whom the operator has granted permissions
  * @param grantedBelow those whose permissions it has also written below the root
- * @param formerUsers see {@link dev.quorate.tenant.acl.AclPolicy.OtherUsers}
+ * @param formerUsers the names and SASL logins by which ACL entries of deleted users are recognized
+ * @param certificates since when each certificate subject has had a grant
  * @param rootOrigin whether the root znode was created or adopted; empty if it was not saved
  */
 public record SavedSubtreeState(

@@ -3,7 +3,10 @@ package dev.quorate.tenant.acl;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the members enforce for the path of a ZookeeperZnode. The nearest rule decides. */
+/**
+ * What the members enforce for the path of a ZookeeperZnode, in addition to the ACLs. If paths are
+ * nested, the nearest rule at or above a znode applies to it.
+ */
 public enum SubtreeRule {
   /** The path has no owner, so only the ACLs apply. */
   OPEN("Open"),
@@ -22,7 +25,7 @@ public enum SubtreeRule {
     this.text = text;
   }
 
-  /** Returns the data of the record. */
+  /** Returns the text that the operator stores in a znode for the members to read. */
   public String text() {
     return text;
   }

@@ -14,13 +14,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The subtrees of one user at one moment.
+ * A snapshot of the subtrees that refer to one user. The user's controller learns from it whether
+ * the ACLs accept a new login yet, and which paths the user can have as its chroot.
  *
  * @param cluster the user's ensemble; ZookeeperZnodes of others do not count, even if they name it
  * @param isSynced whether the operator knows all ZookeeperZnodes
  * @param znodes the ZookeeperZnodes of that ensemble that name the user, or have it in their ACLs
- * @param entries the entries of those that have been reconciled, and of the user's subtrees in
- *     other ensembles
+ * @param entries the in-memory state of those that have been reconciled, and of the user's subtrees
+ *     in other ensembles
  */
 public record UserSubtrees(
     ResourceID user,

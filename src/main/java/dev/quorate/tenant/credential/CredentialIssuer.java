@@ -31,7 +31,7 @@ public record CredentialIssuer(String name, Supplier<String> passwordGenerator) 
   private static final Set<String> PASSWORD_KEYS =
       Set.of(ResourceKeys.USERNAME, ResourceKeys.PASSWORD);
 
-  /** Reads the CAs. Only a Secret with a certificate needs them, which may be the previous type. */
+  /** Reads the CAs on demand, because only a Secret with a certificate needs them. */
   public interface CaReader {
     CaMaterial read() throws GeneralSecurityException;
   }
@@ -53,7 +53,7 @@ public record CredentialIssuer(String name, Supplier<String> passwordGenerator) 
   /**
    * The current data and annotations of the user's Secret.
    *
-   * @param annotations a result of {@link LoginHistory#withOwnLoginsOnly}
+   * @param annotations the annotations, from which the logins of other users have been removed
    */
   public record CurrentSecret(Map<String, String> data, Map<String, String> annotations) {
     /** Returns the identity that the Secret describes; empty if it never had credentials. */
@@ -65,6 +65,7 @@ public record CredentialIssuer(String name, Supplier<String> passwordGenerator) 
         var next = pendingPassword().map(text -> UserIdentity.passwordLogin(name, text));
         return Optional.of(history.get().withoutExpired(now).toIdentity(name, next, now));
       }
+      // A revocation clears the credentials, and leaves a suffix for the next certificate subject.
       boolean isRevoked =
           !LoginHistory.subjectSuffix(annotations).isEmpty()
               && !data.containsKey(SaslCredentials.JAAS_KEY);

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 /**
  * The credentials that were computed for a ZookeeperUser, ready to be written to its Secret.
  *
+ * @param userIdentity the logins (ACL identities) that the ACLs must accept
  * @param data the credential entries of the Secret
  * @param annotations the annotations of the Secret, from which the next reconciliation reads the
  *     progress of a rotation
@@ -53,14 +54,19 @@ public record IssuedCredentials(
     return new IssuedCredentials(userIdentity, data, annotations, validUntil, ready);
   }
 
-  /** Returns a copy that also reports a login which only ACLs know, and when they drop it. */
+  /**
+   * Returns a copy for a user whose ACLs contain a login that its Secret does not list, such as the
+   * password of a deleted user with the same name. ACLs keep such a login for one day after the
+   * credentials last changed, so {@code previousValidUntil} becomes that time. Nothing changes if
+   * the identity is settled, which means that ACLs drop unlisted logins immediately.
+   */
   public IssuedCredentials withUnlistedLogin() {
-    var end =
+    var unlistedValidUntil =
         Timestamps.parse(annotations.get(Labels.PASSWORD_CHANGED_AT))
             .filter(_ -> !userIdentity.isSettled())
             .map(changedAt -> changedAt.plus(GracePeriod.LENGTH));
-    return new IssuedCredentials(
-        userIdentity, data, annotations, end.or(() -> previousValidUntil), condition);
+    var validUntil = unlistedValidUntil.or(() -> previousValidUntil);
+    return new IssuedCredentials(userIdentity, data, annotations, validUntil, condition);
   }
 
   /** Returns the event that reports the end of a revocation. */

@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param identity the logins that ACLs get; empty if no client can log in as this user
  * @param certificateSince when the user's Secret got the subject of its certificate
+ * @param unpublished the credentials of a new user, until its Secret is created
  */
 public record KnownUser(
     ResourceID cluster,

@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
  *
  * @param currentLogin the login of the credentials in the user's Secret
  * @param logins all valid logins; there are several during a rotation and for one day after it
- * @param isSettled whether all other logins of this user can be removed from ACLs
+ * @param isSettled whether ACLs drop the user's entries that are not in {@code logins}; until then,
+ *     they keep them, because applications may use a password that no Secret lists
  */
 public record UserIdentity(
     String name, String currentLogin, SortedSet<String> logins, boolean isSettled) {
@@ -101,7 +102,7 @@ public record UserIdentity(
         + suffix;
   }
 
-  /** Returns a form of the name that leaves space for a suffix. No name has a tilde. */
+  /** Shortens a long name so that a suffix fits into a certificate. No real name has a tilde. */
   public static String abbreviate(String name) {
     if (name.length() <= MAX_ABBREVIATION_LENGTH) {
       return name;

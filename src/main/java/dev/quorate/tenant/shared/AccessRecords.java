@@ -20,8 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads and writes the access records below {@code /zookeeper/quorate/access}. Each record is a
- * znode, so that a member finds it with one lookup and keeps no state of its own.
+ * Reads and writes the access records below {@code /zookeeper/quorate/access}, which the members
+ * check in addition to the ACLs. Each record is a znode, so that a member finds it with one lookup
+ * and keeps no state of its own.
  *
  * <ul>
  *   <li>{@code subtrees/<path>} has the {@link SubtreeRule} of that path as its data. A znode with
@@ -30,7 +31,8 @@ import java.util.TreeMap;
  *       first 16 characters of the SHA-1 of {@code :<scheme>:<id>}, in Base64 for URLs.
  * </ul>
  *
- * <p>Write only while the ensemble's enforcement is active.
+ * <p>Write them only while all members enforce them. The class also stores which paths tenants keep
+ * below a ZookeeperZnode of the ensemble's namespace.
  */
 public record AccessRecords(OperatorZnodes znodes) {
   private static final String SUBTREES = RecordKeys.SUBTREES;
@@ -140,12 +142,12 @@ public record AccessRecords(OperatorZnodes znodes) {
         continue;
       }
       long since = deniedSince(fingerprint);
-      var again = revoked.get(fingerprint);
-      if (again == null && since <= readmission.getValue()) {
+      var revokedAgainAt = revoked.get(fingerprint);
+      if (revokedAgainAt == null && since <= readmission.getValue()) {
         readmit(fingerprint);
         denied.remove(fingerprint);
-      } else if (again != null && since < again) {
-        deny(fingerprint, again);
+      } else if (revokedAgainAt != null && since < revokedAgainAt) {
+        deny(fingerprint, revokedAgainAt);
       }
     }
     return new Denials(denied, record);

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /**
- * Stores facts in the ensemble's data, so that they survive the loss of Kubernetes objects and are
- * part of every backup. Only the superuser can read or write them.
+ * Stores text in znodes below {@code /zookeeper/quorate}, so that it survives the loss of
+ * Kubernetes objects and is part of every backup. Only the superuser can read or write them. If a
+ * client could have tampered with that parent, reads find nothing, and the next write replaces it.
  */
 public record OperatorZnodes(TreeSession session) {
   private static final String PARENT = "/zookeeper/quorate";

@@ -89,7 +89,9 @@ public final class DeletedUserSweeper implements AutoCloseable {
     }
   }
 
-  /** Returns the registered users that no longer exist, with only their name and UID. */
+  /**
+   * Returns the users in the record of issued users that no longer exist, with only name and UID.
+   */
   private List<ZookeeperUser> findAbsent(CachedEnsemble cached) {
     if (!resources().isNamespaced()) {
       return List.of();
@@ -131,6 +133,7 @@ public final class DeletedUserSweeper implements AutoCloseable {
         if (entry.uid().equals(user.getMetadata().getUid())
             && entry.isRevokedByAbsenceFrom(cached)
             && isAbsent(user)) {
+          // Without an ensemble to revoke in, the entry no longer causes a revocation.
           var spared = new IssuedUser(entry.uid(), "", entry.logins(), entry.paths());
           writer.execute(
               facts,

@@ -22,7 +22,9 @@ import java.util.function.Predicate;
 
 /**
  * Reads and writes the Secret from which the members of one ensemble get the SASL logins. A write
- * fails if the Secret has changed since it was read, so two users cannot claim the same login.
+ * fails if the Secret has changed since it was read, so two users cannot claim the same login. Each
+ * write raises the Secret's revision, by which the operator sees when a member has loaded a
+ * password.
  */
 record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Optional<Secret> secret) {
 
@@ -31,7 +33,10 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Optiona
     return new SaslUsersSecret(client, ensemble, Optional.ofNullable(secret));
   }
 
-  /** An adoption waits for the logins before the ensemble's controller creates any object. */
+  /**
+   * Creates a missing Secret, because the adoption of an existing ensemble waits for the logins
+   * before the ensemble's controller creates any object.
+   */
   static SaslUsersSecret readOrCreate(KubernetesClient client, CachedEnsemble ensemble) {
     var current = read(client, ensemble);
     if (current.secret().isPresent()) {

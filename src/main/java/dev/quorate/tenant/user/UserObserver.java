@@ -58,6 +58,7 @@ public record UserObserver(
   private static final ConditionValue DELETED =
       ConditionValue.ofFalse(Reason.DELETION_WAITS, "the user is being deleted");
 
+  /** For a user that is deleted or has moved, observes the ensemble that issued its credentials. */
   UserFacts observe(ZookeeperUser user) {
     var now = clock.instant();
     var reference = user.getSpec() == null ? null : user.getSpec().clusterRef();
@@ -123,7 +124,7 @@ public record UserObserver(
         now);
   }
 
-  /** Reads what the revocation of a user needs that no longer exists. */
+  /** Reads the facts that are needed to revoke a user that no longer exists. */
   UserFacts observeAbsent(ZookeeperUser user, CachedEnsemble cached) {
     var id = ResourceID.fromResource(user);
     return new UserFacts(

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Executes the writes of a {@link UserPlan}. Apart from the status, the controller has no others.
+ * Executes the writes of a {@link UserPlan}, in Kubernetes and in the in-memory index. Apart from
+ * the status, all writes of the user controller go through this class.
  */
 public record UserWriter(
     KubernetesClient client, RevocationStores stores, UserZnodeIndex index, InstantSource clock) {
@@ -78,7 +79,9 @@ public record UserWriter(
     }
   }
 
-  /** A user that cannot get credentials must not keep the ZookeeperZnodes of others waiting. */
+  /**
+   * Marks the user as reconciled even without credentials, so that no ZookeeperZnode waits for it.
+   */
   void markReconciled(ZookeeperUser user) {
     UserFacts.clusterOf(user)
         .ifPresent(cluster -> index.putUserIfAbsent(ResourceID.fromResource(user), cluster));

@@ -160,7 +160,8 @@ public final class TreeWalk {
 
   private Map<String, TreeSession.AclChange> findChanges(
       Map<String, ZnodeWithAcl> nodes, boolean isFirstAttempt) {
-    // A resource exists before its ACLs do, so the ACLs must be read before the neighbors.
+    // Get the nested ZookeeperZnodes after the ACLs were read. A new one exists before it writes an
+    // ACL, so this order keeps the walk from overwriting that ACL.
     var neighbors = currentNeighbors.get();
     var changes = new HashMap<String, TreeSession.AclChange>();
     nodes.forEach((path, node) -> {

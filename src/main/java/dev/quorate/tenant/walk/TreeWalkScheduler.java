@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the ACLs in each ZookeeperZnode's subtree up to date by running a {@link TreeWalk}, which
  * visits every znode and corrects its ACL. A walk runs when the desired ACLs change, and
- * periodically while the ACLs with which clients create znodes matter. Walks run in the background,
- * and the last result is kept for the status. Reconciliations never wait for a walk, because a
- * subtree can have a million znodes.
+ * periodically while new znodes may need a correction. During a rotation, a watch also corrects
+ * each new znode immediately. Walks run in the background, and the last result is kept for the
+ * status. Reconciliations never wait for a walk, because a subtree can have a million znodes.
  */
 public final class TreeWalkScheduler implements AutoCloseable {
 
@@ -38,7 +38,10 @@ public final class TreeWalkScheduler implements AutoCloseable {
   private static final int MAX_CONCURRENT_WALKS = 2;
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
-  /** Rotations last a day, so each further one of an ensemble adds a second to their interval. */
+  /**
+   * A subtree with a rotation pauses between walks for at least one second per such subtree of its
+   * ensemble, up to this limit. Rotations last a day, so their walks would otherwise add up.
+   */
   private static final int MAX_ROTATION_INTERVAL_SECONDS = 60;
 
   /** Unlike {@link Instant#MAX}, this is close enough for arithmetic. */

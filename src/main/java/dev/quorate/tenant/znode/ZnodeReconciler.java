@@ -52,9 +52,9 @@ import java.util.Optional;
  * quota, and a ConfigMap with connection details. A reconciliation observes, plans, writes and
  * reports.
  *
- * <p>If it cannot get that far, one rule decides about the status. A cause that ends by itself,
- * such as a pause or a failed request, leaves a status that is still true: applications can use the
- * path meanwhile. Every other cause is reported, and so is the loss of the ConfigMap or of a user.
+ * <p>If a temporary cause prevents that, such as a pause or a failed request, an up-to-date status
+ * stays as it is, because applications can still use the path. Every other cause is reported, and
+ * so is the loss of the ConfigMap or of a user.
  */
 @ControllerConfiguration(
     name = "zookeeperznode",
@@ -265,9 +265,9 @@ public final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
   private UpdateControl<ZookeeperZnode> waitFor(
       ZookeeperZnode znode,
       ConditionValue cause,
-      boolean isStatusTrue,
+      boolean keepsStatus,
       Context<ZookeeperZnode> context) {
-    return isStatusTrue
+    return keepsStatus
         ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
         : reportBlocked(znode, cause, context);
   }

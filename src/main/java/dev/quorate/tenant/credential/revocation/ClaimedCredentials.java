@@ -22,8 +22,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Checks the content of a user's Secret against the record of revocations. A tenant may have edited
- * the Secret, or restored an older one.
+ * The credentials that a user's Secret claims, checked against the record of revocations. A tenant
+ * may have edited the Secret, or restored an older one, so only what {@link #accepted} returns is
+ * trusted.
+ *
+ * <p>Each revocation generates a new <em>suffix</em> for the user's certificate subject. The record
+ * and the Secret of any type of user both store it, so a difference shows that one is outdated.
  *
  * @param name the name by which servers identify the user
  */
@@ -74,6 +78,7 @@ public record ClaimedCredentials(
     return annotations.getOrDefault(Labels.LOGIN, "");
   }
 
+  /** Returns the Secret's suffix, or the record's if that of the Secret is missing or revoked. */
   private String validSuffix() {
     return suffix().isEmpty() || revocations.isRevoked(subject(suffix()))
         ? revocations.of(name).subjectSuffix()
@@ -143,13 +148,18 @@ public record ClaimedCredentials(
         && !revocations.mayOmit(name);
   }
 
-  /** Without the record, any password that the operator has not accepted yet may be revoked. */
+  /**
+   * Returns whether the Secret's password is revoked. If the record has lost the user's revocation,
+   * every password other than the last accepted one is rejected, because it may be revoked.
+   */
   public boolean hasRejectedPassword() {
-    boolean isFrozen = isRecordMissing() && UserIdentity.typeOf(login()) == UserType.PASSWORD;
+    boolean rejectsNewPasswords =
+        isRecordMissing() && UserIdentity.typeOf(login()) == UserType.PASSWORD;
     return password(ResourceKeys.PASSWORD)
         .anyMatch(text ->
             revocations.isPasswordRevoked(name, text)
-                || (isFrozen && !login().equals(UserIdentity.passwordLogin(name, text))));
+                || (rejectsNewPasswords
+                    && !login().equals(UserIdentity.passwordLogin(name, text))));
   }
 
   private Stream<String> password(String key) {

@@ -3,11 +3,11 @@ package dev.quorate.tenant.credential.revocation;
 import java.util.Set;
 
 /**
- * The logins that the members of an ensemble deny.
+ * The logins that the members of an ensemble deny. The operator writes one znode, an access record,
+ * for each login in the record of revocations. Those znodes remain if the record loses an entry.
  *
- * @param fingerprints those that have an access record, also if the record of revocations lacks
- *     them
- * @param applied the record of revocations that the access records follow
+ * @param fingerprints the hashes of the logins that have an access record
+ * @param applied the record of revocations from which the access records were last updated
  */
 public record Denials(Set<String> fingerprints, Revocations applied) {
   public Denials {
@@ -23,7 +23,7 @@ public record Denials(Set<String> fingerprints, Revocations applied) {
     return entry.deniedFingerprints().allMatch(fingerprints::contains);
   }
 
-  /** Returns whether the members deny a login whose revocation the record has lost. */
+  /** Returns whether the members deny a login that the record has lost, and not just readmitted. */
   public boolean deniesUnrecorded(String login, Revocations current) {
     var fingerprint = Revocation.fingerprint(login);
     return fingerprints.contains(fingerprint)

@@ -20,7 +20,7 @@ public record Departure(boolean absent, List<String> saslNames, List<String> pat
     paths = paths.stream().distinct().toList();
   }
 
-  /** Returns a number that only decreases between two revocations. */
+  /** Counts what remains of the departure. Of two copies of a revocation, the smaller is newer. */
   int size() {
     return (absent ? 1 : 0) + saslNames.size() + paths.size();
   }

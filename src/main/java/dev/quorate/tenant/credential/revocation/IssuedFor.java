@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where the credentials of a ZookeeperUser that its deletion revokes have access. An annotation of
- * the user stores this with the user's UID, so that it does not apply to a restored or copied
- * manifest.
+ * The ensemble and the subtrees in which the deletion of a ZookeeperUser must revoke its
+ * credentials. The user's annotation {@code issued-for} stores this. Its first line has the user's
+ * UID and the ensemble's {@code namespace/name}, and each further line has a path. The UID keeps it
+ * from applying to a restored or copied manifest.
  *
  * @param paths the subtrees that have had the user in their ACLs, the latest first. Their
  *     ZookeeperZnodes may be deleted before the user, or together with it.

@@ -48,7 +48,10 @@ public record IssuedUser(String uid, String revokeIn, List<String> logins, List<
     return JSON.valueToTree(this).toString();
   }
 
-  /** A restored or recreated ZookeeperCluster has a new UID, and its users may still follow. */
+  /**
+   * Returns whether this ensemble revokes the user once it no longer exists. A restored or
+   * recreated ZookeeperCluster has a new UID and does not, because its users may be restored later.
+   */
   public boolean isRevokedByAbsenceFrom(CachedEnsemble cached) {
     return revokeIn.equals(cached.ensemble().owner().uid());
   }

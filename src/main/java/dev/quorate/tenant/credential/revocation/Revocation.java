@@ -17,12 +17,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The revoked credentials of one ZookeeperUser. The record of revocations stores this as JSON.
+ * The entry of one user name in the record of revocations, stored as JSON. It identifies revoked
+ * credentials by their fingerprints (short hashes).
+ *
+ * <p>A revocation is recorded as pending ({@link #next}), gets the credentials that it ends ({@code
+ * plus}), and is {@link #confirmed} once they no longer have access. If its cause is that the user
+ * was deleted or moved to a different ensemble, the entry is also marked as {@link #departed}.
+ * Passwords and certificate subjects stay revoked, but a SASL name can be made usable again ({@link
+ * #readmit}).
  *
  * @param subjectSuffix what distinguishes the certificates and Secrets issued after the last
  *     revocation
  * @param revokedAt the time of the last revocation, in milliseconds since the epoch
- * @param request the fingerprint of the annotation that requested it
+ * @param request the fingerprint of the text that identifies the request for the last revocation
  * @param logins the fingerprints of the revoked passwords and certificate subjects, newest first
  * @param principals the fingerprints of the Kerberos principals that have not been readmitted since
  * @param departure absent from the JSON unless the user has left the ensemble
@@ -51,7 +58,11 @@ public record Revocation(
   /** Limits what an entry keeps from earlier departures of users with this name. */
   private static final int MAX_DEPARTURE_ITEMS = 20;
 
-  /** Between two revocations, principals are only released, and a departure only shrinks. */
+  /**
+   * Orders two versions of an entry. Between two revocations, an entry only loses principals and
+   * parts of its departure, and stops being pending. If the times are equal, the version with more
+   * of those items is therefore older, and after that the pending one.
+   */
   private static final Comparator<Revocation> OLDEST_FIRST =
       Comparator.comparingLong(Revocation::revokedAt)
           .thenComparingInt(entry -> -entry.principals().size() - entry.departure().size())
@@ -67,10 +78,16 @@ public record Revocation(
             new TreeMap<>(Objects.requireNonNullElse(readmitted, Map.<String, Long>of())));
   }
 
+  /** Returns the first 16 Base64 characters of the SHA-1 hash of a colon and the text. */
   static String fingerprint(String text) {
-    return PasswordDigest.of("", text).substring(1, 17);
+    var hash = PasswordDigest.of("", text).substring(":".length());
+    return hash.substring(0, 16);
   }
 
+  /**
+   * Returns whether the last revocation was recorded for this request: a value of the annotation
+   * {@code revoke-at}, or the text that identifies a departure.
+   */
   public boolean answers(String annotation) {
     return fingerprint(annotation).equals(request);
   }
@@ -123,7 +140,7 @@ public record Revocation(
         subjectSuffix, revokedAt, request, logins, principals, departure, false, readmitted);
   }
 
-  /** Records that a user of this name has credentials again. */
+  /** Records that the name is no longer absent: a user with this name has credentials again. */
   Revocation withUser() {
     return with(new Departure(false, departure.saslNames(), departure.paths()));
   }

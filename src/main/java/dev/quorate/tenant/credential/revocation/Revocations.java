@@ -20,8 +20,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The record of an ensemble's revoked credentials. Every password, certificate subject and Kerberos
- * principal is checked against it before it reaches an ACL or the members.
+ * The immutable record of an ensemble's revoked credentials, with one {@link Revocation} for each
+ * user name. Every password, certificate subject and Kerberos principal is checked against it
+ * before it reaches an ACL or the members. It also keeps the JSON of each entry, so that a change
+ * parses and formats only the entries that it affects.
  */
 public final class Revocations {
   public static final Revocations NONE = new Revocations("", Map.of());
@@ -95,7 +97,7 @@ public final class Revocations {
     return !fingerprints.isEmpty() && fingerprints.contains(Revocation.fingerprint(login));
   }
 
-  /** Only a SASL login can be in the entry of a different user, which saves most of the hashing. */
+  /** Saves hashing: a user without an entry can share only a SASL login with a revoked user. */
   public boolean hasRevokedLogin(UserIdentity user) {
     boolean hasEntry = contains(user.name());
     for (var login : user.logins()) {
@@ -141,6 +143,7 @@ public final class Revocations {
     return name.substring(name.lastIndexOf('.') + 1);
   }
 
+  /** Sets the entry of a user. Merging it with itself limits the number of its logins. */
   public Revocations with(String name, Revocation entry) {
     return change(List.of(name), _ -> entry.merge(entry));
   }

@@ -31,10 +31,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Computes the entry of a Sasl user in the members' Secret from its current entry.
+ * Computes the next entry of a Sasl user in the Secret from which the members read the SASL logins.
+ * With DIGEST-MD5, it chooses the password, and keeps replaced ones valid for one day. With
+ * Kerberos, the entry has no password, and a revoked principal is rejected until the annotation
+ * {@code readmit-at} requests its readmission.
  *
  * @param provided the password from {@code spec.passwordSecretName}
- * @param hasUnrecordedDenial whether the members deny the name, although the record does not
+ * @param hasUnrecordedDenial whether the members deny the name, although the record of revocations
+ *     does not
  */
 public record LoginUpdate(
     ZookeeperUser user,
@@ -57,7 +61,10 @@ public record LoginUpdate(
     return requestId(user, isKerberos ? Labels.READMIT_AT : Labels.ROTATE_AT);
   }
 
-  /** Returns a pseudo-login which shows that the record has the principals of this revocation. */
+  /**
+   * Returns a marker that is recorded like a revoked login, together with the user's principals. It
+   * shows that the record already has the principals that the current {@code revoke-at} revokes.
+   */
   public static String recordMarker(ZookeeperUser user) {
     return "principals:" + SaslLogins.ownerOf(user) + ":" + requestId(user, Labels.REVOKE_AT);
   }
@@ -66,6 +73,7 @@ public record LoginUpdate(
     return !user.getMetadata().getNamespace().equals(ensemble.names().namespace());
   }
 
+  /** Returns the data of the user's Secret. */
   Map<String, String> published() {
     return userSecret.map(Secret::getData).orElseGet(Map::of);
   }
@@ -102,7 +110,9 @@ public record LoginUpdate(
         isUnchanged ? old.revision() : SaslLogins.UNASSIGNED_REVISION,
         rotationId(user, ensemble),
         password,
-        password.isEmpty() ? Collections.emptySortedMap() : previous(old, password.get()),
+        password.isEmpty()
+            ? Collections.emptySortedMap()
+            : stillValidPreviousPasswords(old, password.get()),
         new SaslLogin.Lifecycle(
             user.getMetadata().getUid(),
             isUnchanged ? old.lifecycle().state() : State.PENDING,
@@ -137,7 +147,7 @@ public record LoginUpdate(
     return isForeign ? Optional.empty() : Optional.ofNullable(entry);
   }
 
-  /** A revoked principal stays revoked if its entry was lost, or a rule has renamed it. */
+  /** Returns a first entry. A revoked principal stays revoked if its entry was lost or renamed. */
   private SaslLogin newEntry(Map<String, SaslLogin> logins) {
     var revocationId = requestId(user, Labels.REVOKE_AT);
     boolean mayBeUnrecorded =
@@ -206,6 +216,10 @@ public record LoginUpdate(
     return isRotationRequested(old) && !readmittedAt.isBefore(revokedAt);
   }
 
+  /**
+   * Prefers the provided password, then one that was written into the user's Secret, and then the
+   * current one. Generates a password if the current one is lost or has to be rotated.
+   */
   private String choosePassword(SaslLogin old, Supplier<String> passwordGenerator)
       throws LoginRejectedException {
     if (provided.isPresent()) {
@@ -248,7 +262,7 @@ public record LoginUpdate(
         : Jaas.findPasswordProblem(password);
   }
 
-  private SortedMap<String, Instant> previous(SaslLogin old, String password) {
+  private SortedMap<String, Instant> stillValidPreviousPasswords(SaslLogin old, String password) {
     var previous = new TreeMap<>(old.previous());
     old.password()
         .or(() -> publishedPassword().filter(published -> findProblem(published, old).isEmpty()))

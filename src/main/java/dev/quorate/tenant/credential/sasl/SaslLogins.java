@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The entries of the Secret from which the members of an ensemble get the SASL logins.
+ * The entries of the Secret from which the members of an ensemble get the SASL logins. All
+ * namespaces share that Secret, so tenants can use only part of its space.
  *
  * @param isForeign whether a Secret of that name exists, but does not belong to the ensemble
  */

@@ -7,8 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The format of the record's copy in a znode: one line with the name and entry of each user. */
+/**
+ * Formats and parses the copy of the record of revocations that the operator keeps in a znode, from
+ * which it repairs the record's Secrets. Each line has a user's name, a space and its entry as
+ * JSON. The copy omits the entries that do not fit, so it cannot repair those.
+ */
 final class RecordCopy {
+  /** Stays well below ZooKeeper's limit of 1 MB for a znode. */
   private static final int MAX_BYTES = 384 * 1024;
 
   private RecordCopy() {}
@@ -23,14 +28,17 @@ final class RecordCopy {
   }
 
   static String format(Revocations record) {
-    var texts = RecordLayout.size(record.texts()) <= MAX_BYTES ? record.texts() : select(record);
+    var texts =
+        RecordLayout.size(record.texts()) <= MAX_BYTES ? record.texts() : entriesThatFit(record);
     return texts.entrySet().stream()
         .map(entry -> entry.getKey() + " " + entry.getValue().replace("\n", "").replace("\r", ""))
         .collect(Collectors.joining("\n"));
   }
 
-  /** Prefers the ensemble's namespace, then the users that still exist, and then new entries. */
-  private static SortedMap<String, String> select(Revocations record) {
+  /**
+   * Prefers the users of the ensemble's namespace, then existing users, then recent revocations.
+   */
+  private static SortedMap<String, String> entriesThatFit(Revocations record) {
     var names =
         record.texts().keySet().stream()
             .sorted(

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Decides which of the numbered Secrets of a record stores each entry. */
+/**
+ * Splits a record that may be too large for one Secret, such as the record of revocations, across
+ * numbered Secrets. Entries move as little as possible, so that a change rewrites few Secrets.
+ */
 public final class RecordLayout {
   private RecordLayout() {}
 
@@ -13,7 +16,7 @@ public final class RecordLayout {
     return entries.entrySet().stream().mapToInt(RecordLayout::size).sum();
   }
 
-  /** Allows for the separators in the copy of the record. */
+  /** Includes two bytes for the space and the line end that an entry has in the record's znode. */
   static int size(Map.Entry<String, String> entry) {
     return entry.getKey().length() + entry.getValue().length() + 2;
   }

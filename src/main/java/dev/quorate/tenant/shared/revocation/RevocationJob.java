@@ -30,9 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the recorded revocations of one ensemble into effect, and reports those that are not. It
- * writes the access records from which the members deny logins. The ACLs of deleted users are
- * updated on a second thread, so that no denial waits for a large subtree.
+ * Puts the recorded revocations of one ensemble into effect, in the background. Each run writes the
+ * access records (znodes that make the members deny a login), marks the revocations that are in
+ * effect as confirmed, and reports the others as pending. A second thread cleans the ACLs of
+ * deleted users, so that no denial waits for a large subtree.
+ *
+ * <p>The enforcement is <em>active</em> if all members check the access records, and
+ * <em>complete</em> if no request can bypass them. Unless it is complete, a revocation is confirmed
+ * only when the ACLs are clean.
  */
 final class RevocationJob {
   private static final Logger LOG = LoggerFactory.getLogger(RevocationJob.class);
@@ -51,7 +56,7 @@ final class RevocationJob {
   private volatile long nextCleaningNanos = System.nanoTime();
   private volatile Map<String, String> cleaningFailures = Map.of();
 
-  /** The users of which the ensemble's data lacked a denial, until it is written. */
+  /** The users with a revoked login whose access record has yet to be written. */
   private Set<String> undenied = Set.of();
 
   private RevocationJob(ResourceID cluster, RevocationJobs.Dependencies dependencies) {
@@ -147,7 +152,9 @@ final class RevocationJob {
         : Optional.of("the ensemble has not formed its first quorum");
   }
 
-  /** Returns the record that the members enforce. */
+  /**
+   * Writes the missing access records, and returns the revocations that the members now enforce.
+   */
   private Revocations deny(CachedEnsemble cached, RevocationStore store)
       throws RequestFailedException {
     try (var session = dependencies.sessions().shared(cached)) {
@@ -214,7 +221,7 @@ final class RevocationJob {
         : "cannot remove the credentials from the ACLs: " + failure;
   }
 
-  /** Returns whether any revocation is pending. */
+  /** Publishes the pending revocations with their causes, and returns whether there are any. */
   private boolean report(Revocations record, Function<String, String> cause) {
     boolean needsAcls =
         dependencies.ensembles().find(cluster).stream()
@@ -235,7 +242,7 @@ final class RevocationJob {
     return !pending.isEmpty();
   }
 
-  /** Returns whether the ACLs of any deleted user are not done. */
+  /** Starts cleaning the ACLs of deleted users if that is due. Returns whether any remain. */
   private boolean startCleaning(CachedEnsemble cached, RevocationStore store, Revocations record) {
     var names = record.findDeparted(departure -> !departure.paths().isEmpty());
     if (!names.isEmpty() && !isCleaning && System.nanoTime() - nextCleaningNanos >= 0) {

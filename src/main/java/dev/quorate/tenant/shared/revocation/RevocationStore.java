@@ -18,11 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads and writes the record of revocations and the record of issued users. Their Secrets are in
- * the ensemble's namespace, so they outlast a user's namespace, and tenants cannot edit them. A
- * copy of the revocations in the ensemble's data repairs their Secrets after a failover, and they
- * repair the copy after a restore of older data. The controllers share one store for each ensemble;
- * see {@link RevocationStores}.
+ * Reads and writes two records of one ensemble: its revoked credentials, and its issued users,
+ * whose entries a later revocation needs. Their Secrets are in the ensemble's namespace, so they
+ * outlast a user's namespace, and tenants cannot edit them. The revocations also have a copy in a
+ * znode, and each repairs the other after a loss or a restore.
+ *
+ * <p>The store also connects the controllers with the ensemble's {@link RevocationJob}. A listener
+ * wakes the job when the revocations change, and the job leaves here which logins the members deny.
  */
 public final class RevocationStore {
   private static final String KIND = "revoked-users";
@@ -60,11 +62,15 @@ public final class RevocationStore {
     return metadata.getNamespace() + "/" + metadata.getName();
   }
 
+  /** Returns the record, from a cache that lasts one second, or longer for a large record. */
   public Revocations read() {
     return parse(secrets.read(ensemble));
   }
 
-  /** Sends no request after the first one. */
+  /**
+   * Returns the record as this store last read or wrote it, however long ago, so it can miss an
+   * administrator's edit. Reads the Secrets only if they are not cached.
+   */
   Revocations lastRead() {
     return parse(secrets.lastRead(ensemble));
   }
@@ -78,7 +84,7 @@ public final class RevocationStore {
     return current;
   }
 
-  /** Sends no request at all. */
+  /** Like {@link #lastRead}, but never sends a request; empty before the first read. */
   Optional<Revocations> lastParsed() {
     return parsed;
   }
@@ -126,7 +132,7 @@ public final class RevocationStore {
     return IssuedUser.parse(issuedSecrets.read(ensemble).getOrDefault(name, ""));
   }
 
-  /** Sends no request after the first one. */
+  /** Returns the issued users as this store last read or wrote them, however long ago. */
   public SortedMap<String, IssuedUser> allIssued() {
     var users = new TreeMap<String, IssuedUser>();
     issuedSecrets
@@ -153,7 +159,9 @@ public final class RevocationStore {
         });
   }
 
-  /** Reports that the ensemble has a user, whose login its data may deny even without a record. */
+  /**
+   * Wakes the job for the first user, because members may deny a login that the record has lost.
+   */
   public void onUserFound() {
     if (!hasUsers.getAndSet(true)) {
       listener.run();

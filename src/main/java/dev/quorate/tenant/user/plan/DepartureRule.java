@@ -55,13 +55,14 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
     // A deleted user without a cause has whenDeleted: Keep, or never had credentials.
     return switch (facts.departure().orElse(DepartureCause.CASCADE)) {
       case UNKNOWN -> UserPlan.keepStatus(ResourceRequeueDelays.SOON);
-      case CASCADE -> release();
-      case DELIBERATE -> isInEnsemble() ? release().after(revoke()) : waitForEnsemble();
+      case CASCADE -> releaseFinalizer();
+      case DELIBERATE ->
+          canRecordRevocation() ? releaseFinalizer().after(revoke()) : waitForEnsemble();
     };
   }
 
-  /** A registered user was admitted once, so its namespace need not be admitted any more. */
-  private boolean isInEnsemble() {
+  /** A user in the record of issued users was admitted once, even if its namespace no longer is. */
+  private boolean canRecordRevocation() {
     return facts.ensemble().isPresent()
         && (!facts.isDenied() || registered().uid().equals(facts.uid()));
   }
@@ -70,7 +71,7 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
     return facts.ensemble().orElseThrow().registered();
   }
 
-  private static UserPlan release() {
+  private static UserPlan releaseFinalizer() {
     return UserPlan.keepStatus(ResourceRequeueDelays.SOON)
         .after(List.of(new UserWrite.SetFinalizer(false, Optional.empty())));
   }
@@ -102,7 +103,7 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
         && registered().isRevokedByAbsenceFrom(facts.ensemble().orElseThrow().cached());
   }
 
-  /** Leaves the Secret alone, because it may belong to a successor. */
+  /** Revokes a user that no longer exists. Leaves the Secret alone, which a successor may own. */
   List<UserWrite> revokeAbsentUser() {
     var ensemble = facts.ensemble().orElseThrow();
     var nothing = ClaimedCredentials.of(facts.name(), new Secret(), ensemble.revocations());

@@ -7,7 +7,11 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The identity in the Secret of a user that cannot get new credentials at the moment. */
+/**
+ * Reads the identity from the Secret of a user that cannot get new credentials at the moment, for
+ * example because its spec is invalid. Its applications still use that Secret, so the status keeps
+ * showing the identity, and the ACLs keep the logins that are not revoked.
+ */
 record ExistingIdentity(UserFacts facts) {
 
   /** Returns the identity to display. It may be a SASL login that the members do not have. */

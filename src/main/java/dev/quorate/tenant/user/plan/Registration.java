@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prepares the revocation of a user whose Secret or ZookeeperZnodes may be gone by then. A
- * finalizer keeps the deleted user, and the ensemble's record of issued users has its logins and
+ * Records in advance what the revocation of a deleted user needs, because its Secret and
+ * ZookeeperZnodes may be gone by then. A finalizer keeps the deleted user, its annotation {@code
+ * issued-for} names the ensemble, and the ensemble's record of issued users has its logins and
  * paths.
  *
  * <p>A namespaced installation revokes from that record alone. Kubernetes deletes the operator's

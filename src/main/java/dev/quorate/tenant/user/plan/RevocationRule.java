@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> suffixGenerator) {
 
   /**
-   * Returns the writes to the record, the members' Secret and the user's Secret. The latter is
-   * last, because it marks the request as started.
+   * Returns the writes to the record of revocations, the members' SASL Secret and the user's
+   * Secret. The user's Secret is last, because it marks the request as started.
    */
   List<UserWrite> writes() {
     var name = facts.name();
@@ -70,7 +70,8 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
   private Revocation latestRevocation(ClaimedCredentials claimed) {
     var last = recorded();
     var request = facts.revocationRequest();
-    // A recreated user can use the value of an earlier request again.
+    // A recreated user can use the value of an earlier request again. A Secret with the suffix of
+    // the last revocation was issued after it, so its request is a new one.
     boolean isNew =
         isRequested() && (!last.answers(request) || claimed.suffix().equals(last.subjectSuffix()));
     if (!isNew && !last.equals(Revocation.UNKNOWN)) {

@@ -174,7 +174,8 @@ record SecretRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> pass
     }
     var content = new SecretContent(facts, ensemble, credentials);
 
-    // While the record calls the user absent, its next departure would count as recorded.
+    // Mark a recreated user as present in the record of revocations. Otherwise its next deletion
+    // would count as already recorded.
     var writes = new ArrayList<>(ensemble.changeRecord(all -> all.withUser(facts.name())));
     writes.addAll(content.writes(revocation));
     writes.add(remember(credentials));

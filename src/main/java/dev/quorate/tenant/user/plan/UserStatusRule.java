@@ -104,13 +104,13 @@ record UserStatusRule(UserFacts facts) {
     }
     // Members usually get a SASL password within seconds, and no event reports that they have it.
     var delay =
-        spec.type() == UserType.SASL && !ready.isTrue() && isRecent(ready)
+        spec.type() == UserType.SASL && !ready.isTrue() && hasChangedRecently(ready)
             ? ResourceRequeueDelays.SOON
             : ResourceRequeueDelays.forCondition(ready);
     return spec.passwordSecretName() == null ? delay : Durations.min(delay, PASSWORD_POLL_INTERVAL);
   }
 
-  private boolean isRecent(ConditionValue ready) {
+  private boolean hasChangedRecently(ConditionValue ready) {
     var now = facts.now();
     var since =
         new StatusConditions(conditions(), 0, now)

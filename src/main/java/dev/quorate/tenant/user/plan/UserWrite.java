@@ -61,7 +61,7 @@ public sealed interface UserWrite {
   /** Writes the user's entry in the ensemble's record of issued users. */
   record Register(IssuedUser entry) implements UserWrite {}
 
-  /** Removes that entry. */
+  /** Removes the user's entry from the record of issued users. */
   record Unregister() implements UserWrite {}
 
   /** Keeps the user in memory, from where the ZookeeperZnodes get its logins for their ACLs. */

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a subtree after its plan was applied.
+ * The state of a subtree after its plan was applied, from which the status is computed.
  *
- * @param gate has the rules that the ensemble's data has now
+ * @param walk the progress of the background update of the subtree's ACLs
+ * @param gate the protection that the members now enforce for the subtree
  * @param rootAcl the ACL of the root znode
  * @param parentAcl the ACL of its parent
  * @param quotaProblem why the desired quota is not in effect

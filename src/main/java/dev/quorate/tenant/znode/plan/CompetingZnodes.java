@@ -167,6 +167,7 @@ public record CompetingZnodes(
     return !isTenant(first) && isTenant(second);
   }
 
+  /** Returns whether a resource of the ensemble's namespace displaces a tenant's at or below it. */
   private boolean overrides(ZookeeperZnode outer, ZookeeperZnode inner) {
     var path = ZnodePath.of(inner);
     return outranks(outer, inner)
@@ -174,6 +175,7 @@ public record CompetingZnodes(
             || (ZnodePath.isBelow(path, ZnodePath.of(outer)) && !isKept(outer, inner)));
   }
 
+  /** Returns whether a tenant keeps its path below a resource of the ensemble's namespace. */
   private boolean isKept(ZookeeperZnode outer, ZookeeperZnode inner) {
     if (sharesItsSubtree(outer) || (hasPath(inner) && !hasPath(outer))) {
       return true;
@@ -206,7 +208,7 @@ public record CompetingZnodes(
                     .formatted(ZnodePath.of(other), name(other))));
   }
 
-  /** Returns a new resource above this one, which would find its path in use if it came second. */
+  /** Returns a new resource above this one, which must be provisioned before its path is in use. */
   Optional<String> findPendingOuterZnode() {
     return validCandidates()
         .filter(other -> !hasPath(other) && !other.isMarkedForDeletion())
@@ -271,20 +273,22 @@ public record CompetingZnodes(
     var managed =
         Stream.concat(nested.get(true).stream().map(ZnodePath::of), recordedBelow())
             .collect(Collectors.toSet());
-    return new DesiredSubtree.Neighbors(
-        managed,
+    var requested =
         nested.get(false).stream()
             .map(ZnodePath::of)
             .filter(inner -> managed.stream().noneMatch(top -> ZnodePath.isWithin(inner, top)))
-            .collect(Collectors.toSet()),
+            .collect(Collectors.toSet());
+    var guardedParents =
         nested.get(true).stream()
             .filter(other -> outranks(other, znode))
             .map(ZnodePath::of)
             .map(child -> child.substring(0, child.lastIndexOf('/')))
-            .collect(Collectors.toSet()),
+            .collect(Collectors.toSet());
+    var foreignAncestors =
         ZnodeBrowser.pathAndAncestors(path).headSet(path).stream()
             .filter(ancestor -> rules.isGated(ancestor) || hasAclOfOtherResource(ancestor))
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet());
+    return new DesiredSubtree.Neighbors(managed, requested, guardedParents, foreignAncestors);
   }
 
   /** If two resources granted permissions on one znode, each would undo the other's changes. */

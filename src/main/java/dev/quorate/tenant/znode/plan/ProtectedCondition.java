@@ -16,7 +16,12 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 
-/** Computes the condition Protected of a ZookeeperZnode whose spec is valid. */
+/**
+ * Computes the condition Protected of a ZookeeperZnode whose spec is valid. It is True only if no
+ * other client can read, change, delete or replace a znode. Otherwise it names each gap: a missing
+ * owner, open or ungranted ACL entries in the subtree, or a parent whose ACL allows deleting the
+ * root.
+ */
 public record ProtectedCondition(
     AppliedSubtree subtree, UserIdentities users, ResourceNames names) {
 

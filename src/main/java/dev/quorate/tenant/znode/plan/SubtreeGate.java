@@ -10,9 +10,10 @@ import dev.quorate.tenant.acl.WalkStatus;
 import java.util.Optional;
 
 /**
- * Chooses the {@link SubtreeRule} that the members enforce for a path. Existing data is gated only
- * after a walk has shown that this locks out no client that the scan would admit. Each choice is
- * empty if the recorded rule stays.
+ * Chooses the {@link SubtreeRule} that the members enforce for a path. The rule Everything is a
+ * <em>gate</em>: the members deny each request in the subtree that the root's ACL does not allow.
+ * Existing data is gated only after a walk has found no identities that the spec does not name,
+ * because the gate would lock them out. Each choice is empty if the recorded rule stays.
  *
  * @param recorded the rules that the ensemble's data has now
  */
@@ -36,9 +37,11 @@ public record SubtreeGate(AccessEnforcement enforcement, PathRules recorded, Des
           ? Optional.empty()
           : change(SubtreeRule.OPEN);
     }
-    boolean isHarmless = recorded.isGated() || isUnused || hasOnlyKnownClients(walk);
+    boolean locksOutNoClient = recorded.isGated() || isUnused || hasOnlyKnownClients(walk);
     return change(
-        tree.aclPolicy().protectsAll() && isHarmless ? SubtreeRule.EVERYTHING : SubtreeRule.TOP);
+        tree.aclPolicy().protectsAll() && locksOutNoClient
+            ? SubtreeRule.EVERYTHING
+            : SubtreeRule.TOP);
   }
 
   /**
@@ -57,9 +60,9 @@ public record SubtreeGate(AccessEnforcement enforcement, PathRules recorded, Des
   }
 
   /**
-   * Chooses no new rule for a path to which a different resource has priority. Nobody has Delete on
-   * a guarded root, so its gate would forbid every deletion in the subtree. That gate is lifted as
-   * soon as a walk has closed the znodes.
+   * Chooses the rule for a path to which a different resource has priority. If a child of the root
+   * belongs to that resource, the root's ACL grants no Delete, so a gate would forbid every
+   * deletion in the subtree. That gate is lifted as soon as a walk has left no open znodes.
    */
   public Optional<SubtreeRule> forContestedPath(WalkStatus walk) {
     boolean isScanned = walk.currentResult().filter(result -> !result.hasOpenZnodes()).isPresent();

@@ -85,7 +85,8 @@ public record ZnodeConfigMap(ZookeeperZnode znode, Optional<ConfigMap> current) 
     annotations.put(Labels.GRANTED_BELOW, String.join(",", state.grantedBelow()));
     annotations.put(
         Labels.CERTIFICATES_SINCE, GracePeriod.format(state.certificates().knownSince()));
-    // One of these that has a value is emptied instead, so that the comparison notices the change.
+    // Omit these annotations while they are empty. If the ConfigMap still has a value for one, keep
+    // it as an empty string, so that findChange notices the difference.
     annotations
         .entrySet()
         .removeIf(entry -> entry.getValue().isEmpty() && annotation(entry.getKey()).isEmpty());

@@ -25,7 +25,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Converts the spec of a ZookeeperZnode and its saved state to the desired subtree. */
+/**
+ * Converts the spec of a ZookeeperZnode and its saved state to the desired subtree. The saved state
+ * shows which grants and owners an earlier spec had, so that their access can be ended.
+ */
 final class ZnodeSpecResolver {
 
   /** Keeps the annotations of the ConfigMap within their size limit. */
@@ -65,7 +68,7 @@ final class ZnodeSpecResolver {
     boolean protectsAll =
         savedState.protection().next(spec.protect(), subtreeOwnership, now)
             == ProtectionState.EVERYTHING;
-    var rule =
+    var policy =
         new AclPolicy(
                 subtreeOwnership.owner(),
                 access,
@@ -81,11 +84,14 @@ final class ZnodeSpecResolver {
             .withOwnership(subtreeOwnership, now);
     return toDesiredSubtree(
         subtreeOwnership,
-        rule,
+        policy,
         ZnodeQuotaParser.parse(spec.quota(), facts.ensemble(), competitors));
   }
 
-  /** A grant stays below the root when {@code spec.protect} no longer applies it there. */
+  /**
+   * Returns the users whose entries below the root must follow the spec. A grant that was written
+   * there stays when {@code spec.protect} no longer applies it, so its end must still reach there.
+   */
   private Set<String> grantedBelow(Set<String> access, Set<String> revoked, boolean protectsAll) {
     var dismissed = UserReferences.dismissed(znode);
     return Stream.concat(
@@ -96,7 +102,10 @@ final class ZnodeSpecResolver {
         .collect(Collectors.toSet());
   }
 
-  /** Records chosen logins in advance, because a user may be deleted while it has a grant. */
+  /**
+   * Returns the names and SASL logins by which the ACL entries of deleted users are recognized. It
+   * records chosen SASL logins in advance, because a user may be deleted while it has a grant.
+   */
   private Set<String> formerUsers(Set<String> revoked) {
     var records =
         UserReferences.all(znode).stream()
@@ -170,12 +179,12 @@ final class ZnodeSpecResolver {
   }
 
   private DesiredSubtree toDesiredSubtree(
-      SubtreeOwnership subtreeOwnership, AclPolicy rule, DesiredQuota quota) {
+      SubtreeOwnership subtreeOwnership, AclPolicy policy, DesiredQuota quota) {
     var topology = facts.ensemble().topology();
     return new DesiredSubtree(
         ZnodePath.of(znode),
         subtreeOwnership,
-        rule,
+        policy,
         quota,
         facts.isAdopted(),
         competitors.isTenant(znode),
