@@ -86,7 +86,7 @@ class RevocationTest extends UserZnodeTestBase {
       fixture.startOperator();
 
       fixture.await(
-          () -> assertThat(fixture.revocations().of(name + ".shop").answers("1")).isTrue());
+          () -> assertThat(fixture.revocations().of(name + ".shop").wasRecordedFor("1")).isTrue());
       fixture.stopOperator();
       assertThat(fixture.secret("shop", name).getData()).isEqualTo(current);
 

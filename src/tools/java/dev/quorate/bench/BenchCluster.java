@@ -7,8 +7,8 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.kubernetes.Conditions;
 import dev.quorate.model.kubernetes.Labels;
+import dev.quorate.testing.ReportedStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -90,9 +90,10 @@ final class BenchCluster implements AutoCloseable {
             new Watcher<>() {
               @Override
               public void eventReceived(Action action, ZookeeperCluster resource) {
-                Conditions.find(resource.getStatus().conditions(), "Ready")
-                    .filter(ready -> !Conditions.isTrue(ready))
-                    .ifPresent(ready -> onNotReady.accept(ready.reason() + ": " + ready.message()));
+                var status = ReportedStatus.of(resource);
+                if (!status.isReady()) {
+                  onNotReady.accept(status.toString());
+                }
               }
 
               @Override

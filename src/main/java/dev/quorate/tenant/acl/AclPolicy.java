@@ -246,6 +246,7 @@ public record AclPolicy(
    */
   private List<AclEntry> computeAcl(
       List<AclEntry> current, UserIdentities userIdentities, boolean appliesGrants) {
+    // While the owner has no login, a removal could leave the znode without any owner.
     boolean mayRevoke = !SubtreeOwnership.isUser(owner) || hasKnownOwner(userIdentities);
     var builder = new AclBuilder(userIdentities);
     for (var entry : current) {
@@ -413,6 +414,7 @@ public record AclPolicy(
       user.ifPresent(identity -> grant(identity.name(), granted));
     }
 
+    /** A login that the user's Secret does not list may be in use until the identity is settled. */
     private boolean keepsLogin(UserIdentity user, String login) {
       return user.logins().contains(login)
           || (!user.isSettled()

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The ZookeeperUsers of all ensembles at one moment.
+ * A snapshot of the ZookeeperUsers of all ensembles, from which the ACLs get their logins.
  *
  * @param reconciled what their controller has found out about them
  * @param resources the cached resources
@@ -66,7 +66,8 @@ public record KnownUsers(
   /**
    * Returns the identities that the ACLs of an ensemble get.
    *
-   * @param isGranted whether a user has permissions; only then does it count without being admitted
+   * @param isGranted whether a user has permissions, which it keeps even if its namespace is no
+   *     longer admitted
    */
   public UserIdentities identitiesIn(
       CachedEnsemble cached, Predicate<String> isGranted, Revocations revocations) {

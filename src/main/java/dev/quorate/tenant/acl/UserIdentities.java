@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The ZookeeperUsers of one ensemble, by the name that appears in ACLs.
+ * The ZookeeperUsers of one ensemble. Maps each user's name to its logins (ACL identities), and an
+ * ACL entry back to its user.
  *
  * @param byName the users that have credentials
  * @param existing the names of all users in the admitted namespaces, with or without credentials
@@ -75,7 +76,7 @@ public record UserIdentities(
    */
   public Optional<String> findUserName(AclEntry entry) {
     if (!UserIdentity.isSasl(entry.identity())) {
-      return UserIdentity.findUserName(entry).map(this::expand);
+      return UserIdentity.findUserName(entry).map(this::resolveAbbreviation);
     }
     var owner = Optional.ofNullable(saslOwners.get(entry.id()));
     return Stream.concat(owner.flatMap(this::find).stream(), byName.values().stream())
@@ -86,7 +87,8 @@ public record UserIdentities(
         .or(() -> Optional.of(entry.id()).filter(_ -> hasDefaultSaslNames));
   }
 
-  private String expand(String name) {
+  /** Returns the full name for one that was shortened to fit into a certificate. */
+  private String resolveAbbreviation(String name) {
     return name.contains("~")
         ? Stream.concat(byName.keySet().stream(), existing.stream())
             .filter(candidate -> UserIdentity.abbreviate(candidate).equals(name))

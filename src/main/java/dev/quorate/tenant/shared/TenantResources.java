@@ -7,12 +7,10 @@ import dev.quorate.runtime.loop.ControlLoop;
 import dev.quorate.tenant.acl.UserReferences;
 import dev.quorate.tenant.acl.ZnodePath;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cached ZookeeperUsers and ZookeeperZnodes, and the queues of their controllers. */
@@ -45,16 +43,19 @@ public final class TenantResources {
   }
 
   /**
-   * A path is found under its first two segments, and under its first one followed by two slashes.
+   * Returns the index keys of a path. The path /a/b/c is found under /a/b, and with all other paths
+   * in /a under /a//.
    */
   private static List<String> pathKeys(String path) {
     return List.of(prefix(path, 2), prefix(path, 1) + "//");
   }
 
   private static String prefix(String path, int segments) {
-    return Arrays.stream(path.split("/", segments + 2))
-        .limit(segments + 1)
-        .collect(Collectors.joining("/"));
+    int end = 0;
+    for (int count = 0; count < segments && end >= 0; count++) {
+      end = path.indexOf('/', end + 1);
+    }
+    return end < 0 ? path : path.substring(0, end);
   }
 
   /** Returns whether the operator has only a Role in each namespace that it watches. */

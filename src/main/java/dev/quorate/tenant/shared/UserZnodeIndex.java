@@ -72,8 +72,9 @@ public final class UserZnodeIndex {
   }
 
   /**
-   * Records a user. Its first unpublished credentials make it wait for the next reconciliation of
-   * its rejected ZookeeperZnodes, which may have lacked only these credentials.
+   * Records a user, and requeues its ZookeeperZnodes if its logins have changed. When a new user
+   * starts waiting for its ACLs, the rejections of its ZookeeperZnodes are forgotten, because they
+   * may have lacked only this user.
    */
   public void putUser(ResourceID user, KnownUser known) {
     var previous = users.put(user, known);

@@ -33,7 +33,7 @@ record AncestorZnodes(
   /** The data of the ancestor znodes that the operator has created. */
   private static final String MANAGED_MARKER = "paths of ZookeeperZnodes";
 
-  /** A conflict means that the reconciliation of a different subtree has succeeded. */
+  /** Subtrees share their ancestors, so concurrent reconciliations can conflict on an ACL. */
   private static final int MAX_ATTEMPTS = 10;
 
   private static final List<AclEntry> READ_ONLY =

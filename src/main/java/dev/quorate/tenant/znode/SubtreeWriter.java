@@ -42,6 +42,9 @@ import java.util.stream.Stream;
 /**
  * Executes the {@link ZnodePlan} of one reconciliation in the ensemble, the ConfigMap and the
  * index. The znodes below the root are left to a walk in the background.
+ *
+ * <p>It also writes the rule that the members enforce for the path. A <em>gate</em> is the rule
+ * with which they deny each request in the subtree that the root's ACL does not allow.
  */
 final class SubtreeWriter {
 
@@ -162,6 +165,9 @@ final class SubtreeWriter {
     return session.readAcl(path).map(ZnodeWithAcl::acl).orElseGet(List::of);
   }
 
+  /**
+   * Records which paths below this one tenants keep, because a restore changes the resources' ages.
+   */
   private void recordKeptPaths(String path) throws RequestFailedException {
     var competitors = facts.competitors();
     if (!competitors.mayContainTenant(facts.ensemble().ensemble())

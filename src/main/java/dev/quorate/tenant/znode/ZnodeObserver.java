@@ -55,7 +55,7 @@ record ZnodeObserver(KubernetesClient client, UserZnodeIndex index, InstantSourc
         znode, Optional.ofNullable(configMaps.withName(OwnedObjectMetadata.name(znode)).get()));
   }
 
-  /** See {@link ZnodeFacts#hasUnmanagedTop}. */
+  /** Returns whether a tenant's top znode exists, but was not created by the operator. */
   static boolean hasUnmanagedTop(CompetingZnodes competitors, TreeSession session)
       throws RequestFailedException {
     var znode = competitors.znode();
@@ -64,6 +64,7 @@ record ZnodeObserver(KubernetesClient client, UserZnodeIndex index, InstantSourc
             session, ZnodePath.namespaceRoot(znode.getMetadata().getNamespace()));
   }
 
+  /** Reads the resources with overlapping paths, the paths that tenants keep, and the rules. */
   CompetingZnodes readCompetitors(
       ZookeeperZnode znode, CachedEnsemble ensemble, TreeSession session)
       throws RequestFailedException {

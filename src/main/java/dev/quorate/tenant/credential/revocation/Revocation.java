@@ -88,7 +88,7 @@ public record Revocation(
    * Returns whether the last revocation was recorded for this request: a value of the annotation
    * {@code revoke-at}, or the text that identifies a departure.
    */
-  public boolean answers(String annotation) {
+  public boolean wasRecordedFor(String annotation) {
     return fingerprint(annotation).equals(request);
   }
 
@@ -141,7 +141,7 @@ public record Revocation(
   }
 
   /** Records that the name is no longer absent: a user with this name has credentials again. */
-  Revocation withUser() {
+  Revocation withPresentUser() {
     return with(new Departure(false, departure.saslNames(), departure.paths()));
   }
 

@@ -195,8 +195,8 @@ public final class Revocations {
   }
 
   /** Records that a user of this name has credentials again. */
-  public Revocations withUser(String name) {
-    return of(name).departure().absent() ? with(name, of(name).withUser()) : this;
+  public Revocations withPresentUser(String name) {
+    return of(name).departure().absent() ? with(name, of(name).withPresentUser()) : this;
   }
 
   /**

@@ -45,6 +45,10 @@ record DeletedUserAclCleaner(
     return dependencies.index().knownUsers().identitiesIn(cached, _ -> true, revocations);
   }
 
+  /**
+   * Updates the user's subtrees, and removes them from the record. Returns false if that must be
+   * repeated.
+   */
   private boolean cleanUser(CachedEnsemble cached, String name) throws RequestFailedException {
     var revocations = store.read();
     var entry = revocations.of(name);

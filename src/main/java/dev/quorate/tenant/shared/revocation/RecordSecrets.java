@@ -76,7 +76,7 @@ public final class RecordSecrets {
     return entries;
   }
 
-  /** Like {@link #read}, but misses the changes of others. */
+  /** Returns the entries as they were last read or written, however long ago. */
   synchronized SortedMap<String, String> lastRead(Ensemble ensemble) {
     return isLoaded ? entries : read(ensemble);
   }

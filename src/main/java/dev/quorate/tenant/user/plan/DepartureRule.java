@@ -139,7 +139,7 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
     UnaryOperator<Revocations> change =
         all -> {
           var last = all.of(name);
-          if (last.departure().absent() && last.answers(request)) {
+          if (last.departure().absent() && last.wasRecordedFor(request)) {
             return all;
           }
           var next = last.next(suffix, facts.now(), request).plus(registered()).plus(logins);

@@ -62,7 +62,7 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
     boolean isStarted =
         facts.ownedSecret().isPresent()
             ? facts.revocationProgress().started().equals(request)
-            : recorded().answers(request);
+            : recorded().wasRecordedFor(request);
     return !request.isEmpty() && !isStarted;
   }
 
@@ -73,7 +73,8 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
     // A recreated user can use the value of an earlier request again. A Secret with the suffix of
     // the last revocation was issued after it, so its request is a new one.
     boolean isNew =
-        isRequested() && (!last.answers(request) || claimed.suffix().equals(last.subjectSuffix()));
+        isRequested()
+            && (!last.wasRecordedFor(request) || claimed.suffix().equals(last.subjectSuffix()));
     if (!isNew && !last.equals(Revocation.UNKNOWN)) {
       return last;
     }

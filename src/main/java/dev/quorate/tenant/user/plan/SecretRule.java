@@ -176,7 +176,7 @@ record SecretRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> pass
 
     // Mark a recreated user as present in the record of revocations. Otherwise its next deletion
     // would count as already recorded.
-    var writes = new ArrayList<>(ensemble.changeRecord(all -> all.withUser(facts.name())));
+    var writes = new ArrayList<>(ensemble.changeRecord(all -> all.withPresentUser(facts.name())));
     writes.addAll(content.writes(revocation));
     writes.add(remember(credentials));
     writes.addAll(updateSaslStates(credentials.userIdentity(), sasl));
