@@ -75,7 +75,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     this.ensembles = ensembles;
     loops = new ControllerGroup(dependencies.loopContext());
     resources = new TenantResources(dependencies.loopContext().settings().namespaces());
-    sessions = new SessionPool(dependencies.sessionFactory());
+    sessions = new SessionPool(ensembles, dependencies.sessionFactory());
     scheduler = new TreeWalkScheduler(clock, resources::requeueZnode);
     var lookup = new EnsembleLookup(ensembles, client, dependencies.installation());
     var index = new UserZnodeIndex(resources);

@@ -92,7 +92,7 @@ final class BenchCluster implements AutoCloseable {
               public void eventReceived(Action action, ZookeeperCluster resource) {
                 var status = ReportedStatus.of(resource);
                 if (!status.isReady()) {
-                  onNotReady.accept(status.toString());
+                  onNotReady.accept(status.condition("Ready"));
                 }
               }
 

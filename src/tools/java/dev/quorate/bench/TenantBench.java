@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ final class TenantBench implements Benchmark {
   private int maxThreads;
 
   /** The cost of one phase, divided by the number of pairs that it has changed. */
-  private record Cost(double millis, double cpuMillis, double reads, double writes) {
+  private record Cost(int pairs, double millis, double cpuMillis, double reads, double writes) {
 
     double requests() {
       return reads + writes;
@@ -55,14 +56,10 @@ final class TenantBench implements Benchmark {
       measurePairs("warm-up", FEW, new ResultTable());
       var few = measurePairs("few", FEW, table);
       var many = measurePairs("many", MANY, table);
-      few.forEach((phase, cost) -> {
-        var other = many.get(phase);
-        var label = "%s, %d / %d pairs: ".formatted(phase, MANY, FEW);
-        table.addRow(label + "time", RATIO, Samples.of("", other.millis() / cost.millis()));
-        table.addRow(label + "CPU", RATIO, Samples.of("", other.cpuMillis() / cost.cpuMillis()));
-        table.addRow(
-            label + "API requests", RATIO, Samples.of("", other.requests() / cost.requests()));
-      });
+      var label = "all phases, %d / %d pairs: ".formatted(MANY, FEW);
+      table.addRow(label + "time", RATIO, ratio(many, few, Cost::millis));
+      table.addRow(label + "CPU", RATIO, ratio(many, few, Cost::cpuMillis));
+      table.addRow(label + "API requests", RATIO, ratio(many, few, Cost::requests));
       table.addRow(
           "create: API reads",
           PerformanceTarget.max(25, ""),
@@ -72,6 +69,17 @@ final class TenantBench implements Benchmark {
           PerformanceTarget.max(384, "MB"),
           Samples.of("MB", operator.peakMegabytes()));
     }
+  }
+
+  private static Samples ratio(
+      Map<String, Cost> many, Map<String, Cost> few, ToDoubleFunction<Cost> figure) {
+    return Samples.of("", (total(many, figure) / MANY) / (total(few, figure) / FEW));
+  }
+
+  private static double total(Map<String, Cost> phases, ToDoubleFunction<Cost> figure) {
+    return phases.values().stream()
+        .mapToDouble(cost -> cost.pairs() * figure.applyAsDouble(cost))
+        .sum();
   }
 
   private Map<String, Cost> measurePairs(String name, int pairs, ResultTable table) {
@@ -168,7 +176,7 @@ final class TenantBench implements Benchmark {
     double writes = requests().filter(entry -> entry.request().isWrite()).count();
     double reads = requests().count() - writes;
     int count = pairs.size();
-    return new Cost(millis / count, cpuMillis / count, reads / count, writes / count);
+    return new Cost(count, millis / count, cpuMillis / count, reads / count, writes / count);
   }
 
   private Stream<RequestLog.Entry> requests() {

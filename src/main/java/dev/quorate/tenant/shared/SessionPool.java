@@ -1,6 +1,7 @@
 package dev.quorate.tenant.shared;
 
 import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.zookeeper.znode.TreeSession;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ public final class SessionPool implements AutoCloseable {
   /** Bounds the use of outdated credentials or addresses that the ensemble has not reported. */
   private static final Duration LENDING_PERIOD = Duration.ofSeconds(5);
 
+  private final EnsembleCache ensembles;
   private final Function<CachedEnsemble, TreeSession> sessionFactory;
   private final List<Lease> lendable = new ArrayList<>();
 
@@ -48,17 +50,20 @@ public final class SessionPool implements AutoCloseable {
       }
     }
 
-    /** Returns whether a new session would have the same addresses and credentials. */
+    /** Returns whether a new session would have the same addresses, credentials and data. */
     boolean fits(CachedEnsemble current) {
       return ensemble.connectAddresses().equals(current.connectAddresses())
-          && ensemble.ensemble().equals(current.ensemble())
-          && ensemble.topology().equals(current.topology())
-          && ensemble.running().equals(current.running())
+          && ensemble.ensemble().owner().equals(current.ensemble().owner())
+          && ensemble.topology().data().equals(current.topology().data())
+          && ensemble.running().hasPreviousSuperuserPassword()
+              == current.running().hasPreviousSuperuserPassword()
           && ensemble.memberCertificate().equals(current.memberCertificate());
     }
   }
 
-  public SessionPool(Function<CachedEnsemble, TreeSession> sessionFactory) {
+  public SessionPool(
+      EnsembleCache ensembles, Function<CachedEnsemble, TreeSession> sessionFactory) {
+    this.ensembles = ensembles;
     this.sessionFactory = sessionFactory;
   }
 
@@ -67,19 +72,31 @@ public final class SessionPool implements AutoCloseable {
     return lend(ensemble, true);
   }
 
-  /** Lends a session for work on a whole subtree, whose largest response may end the connection. */
+  /**
+   * Lends a session to one of the few background threads. They read whole subtrees, and a response
+   * that is too large ends the connection.
+   */
   public TreeSession exclusive(CachedEnsemble ensemble) {
     return lend(ensemble, false);
   }
 
   private TreeSession lend(CachedEnsemble ensemble, boolean isShared) {
-    var lease = take(ensemble, isShared);
+    // A borrower with an older state of the ensemble would need a session of its own.
+    var current = ensembles.find(ensemble.id()).orElse(ensemble);
+    findOutdated(current).forEach(this::stopLending);
+    var lease = take(current, isShared);
     try {
       return lease.open().borrow(() -> giveBack(lease));
     } catch (RuntimeException e) {
       giveBack(lease);
       throw e;
     }
+  }
+
+  private synchronized List<Lease> findOutdated(CachedEnsemble current) {
+    return lendable.stream()
+        .filter(lease -> lease.ensemble.id().equals(current.id()) && !lease.fits(current))
+        .toList();
   }
 
   private synchronized Lease take(CachedEnsemble ensemble, boolean isShared) {

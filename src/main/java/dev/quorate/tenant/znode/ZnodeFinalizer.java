@@ -161,7 +161,7 @@ record ZnodeFinalizer(ZnodeObserver observer, SessionPool sessions) {
     if (!ZnodePath.wasProvisioned(znode)) {
       return Optional.empty();
     }
-    try (var session = sessions.exclusive(ensemble)) {
+    try (var session = sessions.shared(ensemble)) {
       var competitors = observer.readCompetitors(znode, ensemble, session);
       if (!ownsItsPath(znode, competitors, session) || competitors.hasSuccessor()) {
         return Optional.empty();

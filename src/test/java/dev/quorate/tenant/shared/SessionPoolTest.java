@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.lookup.AccessEnforcement;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.RunningSettings;
 import dev.quorate.ensemble.lookup.SaslState;
 import dev.quorate.testing.EmbeddedZooKeeper;
@@ -25,13 +26,20 @@ class SessionPoolTest {
 
   @AutoClose private final EmbeddedZooKeeper server = EmbeddedZooKeeper.start();
   private final AtomicInteger opened = new AtomicInteger();
+  private final EnsembleCache ensembles = new EnsembleCache();
   private final SessionPool pool =
-      new SessionPool(_ -> {
-        opened.incrementAndGet();
-        return server.superuserSession();
-      });
+      new SessionPool(
+          ensembles,
+          _ -> {
+            opened.incrementAndGet();
+            return server.superuserSession();
+          });
 
   private static CachedEnsemble ensembleAt(String address) {
+    return ensembleAt(address, AccessEnforcement.COMPLETE);
+  }
+
+  private static CachedEnsemble ensembleAt(String address, AccessEnforcement access) {
     var ensemble = Ensembles.of(1).build();
     return new CachedEnsemble(
         ensemble,
@@ -42,7 +50,7 @@ class SessionPoolTest {
         OptionalLong.empty(),
         true,
         SaslState.OFF,
-        new RunningSettings(true, false, Set.of(), false, AccessEnforcement.COMPLETE));
+        new RunningSettings(true, false, Set.of(), false, access));
   }
 
   @Test
@@ -57,6 +65,25 @@ class SessionPoolTest {
       pool.shared(moved).close();
 
       assertThat(opened).hasValue(2);
+    }
+  }
+
+  /** Otherwise each change would add sessions, until they exceed the members' connection limit. */
+  @Test
+  void changesOfTheEnsembleLeaveOneSession() throws Exception {
+    var first = ensembleAt("first:2181", AccessEnforcement.inactive("no user yet"));
+    try (pool) {
+      for (var state : List.of(first, ensembleAt("first:2181"), ensembleAt("second:2181"))) {
+        ensembles.put(state.id(), state);
+        for (var known : List.of(state, first)) {
+          try (var session = pool.shared(known)) {
+            assertThat(session.readAcl("/")).isPresent();
+          }
+        }
+      }
+
+      assertThat(opened).hasValue(2);
+      Eventually.passes(() -> assertThat(server.connectionCount()).isOne());
     }
   }
 
