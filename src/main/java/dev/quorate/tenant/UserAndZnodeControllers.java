@@ -20,6 +20,7 @@ import dev.quorate.tenant.shared.revocation.RevocationJobs;
 import dev.quorate.tenant.shared.revocation.RevocationStores;
 import dev.quorate.tenant.user.CaSecretCache;
 import dev.quorate.tenant.user.DeletedUserSweeper;
+import dev.quorate.tenant.user.EnsembleFactsReader;
 import dev.quorate.tenant.user.UserLocks;
 import dev.quorate.tenant.user.UserObserver;
 import dev.quorate.tenant.user.UserReconciler;
@@ -83,15 +84,14 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     revocationJobs =
         new RevocationJobs(new RevocationJobs.Dependencies(ensembles, stores, sessions, index));
 
-    var observer =
-        new UserObserver(
-            lookup,
+    var reader =
+        new EnsembleFactsReader(
+            client,
             stores,
-            index,
             new CaSecretCache(client),
             new SuperuserCheck(sessions),
-            dependencies.saslRevision(),
-            clock);
+            dependencies.saslRevision());
+    var observer = new UserObserver(lookup, reader, index, clock);
     var planner = new UserPlanner(dependencies.passwordGenerator(), UserIdentity::newSubjectSuffix);
     var writer = new UserWriter(client, stores, index, clock);
     var locks = new UserLocks();

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param owner the user that owns the subtree and uses it as its chroot
  * @param aclUsers the users in the ACLs of the subtree, with the logins that all of these ACLs
  *     contain
- * @param recreatedUsers the users of which these ACLs also contain logins that no Secret lists
+ * @param usersWithUnlistedLogins the users of which these ACLs also contain logins that no Secret
+ *     lists
  * @param savedState the state that is saved in the ConfigMap
  */
 public record SubtreeEntry(
@@ -25,7 +26,7 @@ public record SubtreeEntry(
     String path,
     Optional<ResourceID> owner,
     SortedMap<String, UserIdentity> aclUsers,
-    List<String> recreatedUsers,
+    List<String> usersWithUnlistedLogins,
     SavedSubtreeState savedState,
     Instant created) {
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * reference is a name or {@code namespace/name}.
  */
 public final class UserReferences {
-  /** Keeps the annotations of the ConfigMap within their size limit. */
+  /** Keeps the annotations of the ZookeeperZnode's ConfigMap within their size limit. */
   private static final int MAX_DISMISSED = 200;
 
   private UserReferences() {}

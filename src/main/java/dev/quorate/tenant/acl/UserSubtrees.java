@@ -33,8 +33,7 @@ public record UserSubtrees(
 
   @Override
   public Optional<String> findRotationBlocker() {
-    boolean hasNoSubtree = inAllSubtrees(_ -> false);
-    return hasNoSubtree
+    return isSynced && znodesWithAcls().findAny().isEmpty()
         ? Optional.of(
             "the credentials are not rotated: no ready ZookeeperZnode refers to this user, so the"
                 + " operator cannot add new credentials to the ACLs. Create a ZookeeperZnode for the"
@@ -53,28 +52,40 @@ public record UserSubtrees(
     return inAllSubtrees(identity::equals);
   }
 
-  /**
-   * Tests the user's identity in each of its provisioned subtrees. Returns false while one of its
-   * ZookeeperZnodes has not been reconciled.
-   */
+  /** The test fails for a subtree whose ACLs are not known to contain the user yet. */
   private boolean inAllSubtrees(Predicate<UserIdentity> test) {
-    for (var znode : znodes) {
-      var entry = entries.get(ResourceID.fromResource(znode));
-      boolean isGone = znode.isMarkedForDeletion() && !znode.hasFinalizer(Labels.ZNODE_FINALIZER);
-      if (isGone || SubtreeEntry.NONE.equals(entry)) {
-        continue;
-      }
-      var found = entry == null ? null : entry.aclUsers().get(UserIdentity.nameOf(user));
-      if (found == null ? UserReferences.all(znode).contains(user) : !test.test(found)) {
-        return false;
-      }
-    }
-    return isSynced;
+    return isSynced
+        && znodesWithAcls().allMatch(znode -> identityIn(znode).filter(test).isPresent());
+  }
+
+  /** Returns the ZookeeperZnodes whose ACLs contain the user, or are going to. */
+  private Stream<ZookeeperZnode> znodesWithAcls() {
+    return znodes.stream()
+        .filter(znode -> !isGone(znode) && !isRejected(znode))
+        .filter(znode -> UserReferences.all(znode).contains(user) || identityIn(znode).isPresent());
+  }
+
+  private static boolean isGone(ZookeeperZnode znode) {
+    return znode.isMarkedForDeletion() && !znode.hasFinalizer(Labels.ZNODE_FINALIZER);
+  }
+
+  private boolean isRejected(ZookeeperZnode znode) {
+    return entryOf(znode).filter(entry -> !entry.isProvisioned()).isPresent();
+  }
+
+  /** Returns the logins of the user that all ACLs of the subtree contain. */
+  private Optional<UserIdentity> identityIn(ZookeeperZnode znode) {
+    return entryOf(znode).map(entry -> entry.aclUsers().get(UserIdentity.nameOf(user)));
+  }
+
+  /** Returns empty until the resource has been reconciled. */
+  private Optional<SubtreeEntry> entryOf(ZookeeperZnode znode) {
+    return Optional.ofNullable(entries.get(ResourceID.fromResource(znode)));
   }
 
   /** Returns whether a ZookeeperZnode names the user, but has not got its path. */
   public boolean hasRejectedZnode() {
-    return entries.containsValue(SubtreeEntry.NONE);
+    return znodes.stream().anyMatch(this::isRejected);
   }
 
   /** Reads only specs, so the answer does not wait until the ZookeeperZnodes are reconciled. */
@@ -85,7 +96,7 @@ public record UserSubtrees(
   /** Returns whether ACLs contain a login of the user that its Secret does not list. */
   public boolean hasUnlistedLogin() {
     return entriesIn(cluster)
-        .anyMatch(entry -> entry.recreatedUsers().contains(UserIdentity.nameOf(user)));
+        .anyMatch(entry -> entry.usersWithUnlistedLogins().contains(UserIdentity.nameOf(user)));
   }
 
   /** Returns the paths of the subtrees of an ensemble that have the user in their ACLs. */

@@ -95,41 +95,52 @@ public record LoginHistory(
    */
   static Optional<LoginHistory> fromSecret(
       String name, Map<String, String> data, Map<String, String> annotations, Instant now) {
-    var password = SecretData.decode(data, ResourceKeys.PASSWORD).filter(text -> !text.isBlank());
-    var annotatedLogin =
-        Optional.ofNullable(annotations.get(Labels.LOGIN)).filter(text -> !text.isEmpty());
-    if (annotatedLogin.filter(UserIdentity::isSasl).isPresent()) {
-      return Optional.of(fromAnnotations(annotatedLogin.get(), annotations, _ -> true, now))
-          .filter(_ -> data.containsKey(SaslCredentials.JAAS_KEY));
+    var login = annotations.getOrDefault(Labels.LOGIN, "");
+    boolean hasJaasFile = data.containsKey(SaslCredentials.JAAS_KEY);
+    boolean hasCertificate = data.containsKey(ResourceKeys.CLIENT_PEM);
+    if (UserIdentity.isSasl(login) && hasJaasFile) {
+      return Optional.of(fromAnnotations(login, annotations, _ -> true, now));
     }
-    if (annotatedLogin.isEmpty() && data.containsKey(SaslCredentials.JAAS_KEY)) {
+    // A SASL login counts only with both its annotation and its JAAS file.
+    if (UserIdentity.isSasl(login) || (login.isEmpty() && hasJaasFile)) {
       return Optional.empty();
     }
-    boolean isCertificate =
-        annotatedLogin
-            .map(UserIdentity::isCertificate)
-            .orElse(data.containsKey(ResourceKeys.CLIENT_PEM));
-    if (isCertificate) {
-      var login =
+    // Without the annotation, the keys show the type.
+    if (login.isEmpty() ? hasCertificate : UserIdentity.isCertificate(login)) {
+      var subject =
           UserIdentity.certificateLogin(UserIdentity.commonName(name, subjectSuffix(annotations)));
-      return data.containsKey(ResourceKeys.CLIENT_PEM)
-          ? Optional.of(fromAnnotations(login, annotations, _ -> true, now))
+      return hasCertificate
+          ? Optional.of(fromAnnotations(subject, annotations, _ -> true, now))
           : Optional.empty();
     }
-    return password.map(text -> {
-      var rawLogin = UserIdentity.passwordLogin(name, text);
-      var login = UserIdentity.passwordLogin(name, SecretData.withoutLineEnd(text));
-      var history = fromAnnotations(annotatedLogin.orElse(rawLogin), annotations, _ -> true, now);
-      // Some clients treat a trailing newline as part of the password, and others do not.
-      return history.withNewLogin(rawLogin, now).withNewLogin(login, now);
-    });
+    return SecretData.decode(data, ResourceKeys.PASSWORD)
+        .filter(password -> !password.isBlank())
+        .map(password -> ofPassword(name, password, annotations, now));
   }
 
+  /** A password that differs from the annotated login was edited, which counts as a rotation. */
+  private static LoginHistory ofPassword(
+      String name, String password, Map<String, String> annotations, Instant now) {
+    var rawLogin = UserIdentity.passwordLogin(name, password);
+    var annotated = annotations.getOrDefault(Labels.LOGIN, "");
+    // Some clients treat a trailing newline as part of the password, and others do not.
+    return fromAnnotations(annotated.isEmpty() ? rawLogin : annotated, annotations, _ -> true, now)
+        .withNewLogin(rawLogin, now)
+        .withNewLogin(UserIdentity.passwordLogin(name, SecretData.withoutLineEnd(password)), now);
+  }
+
+  /**
+   * Reads the history of a login. A tenant can edit the annotations, so no time in them can extend
+   * a grace period beyond one day from now.
+   *
+   * @param isOwn whether a previous login belongs to the user
+   */
   public static LoginHistory fromAnnotations(
       String login, Map<String, String> annotations, Predicate<String> isOwn, Instant now) {
     var changedAt = Collections.min(List.of(parseChangedAt(annotations), now));
     var previous =
         new TreeMap<>(GracePeriod.parse(annotations.getOrDefault(Labels.FORMER_LOGINS, "")));
+    // Earlier releases stored one previous password in an annotation of its own.
     Optional.ofNullable(annotations.get(Labels.FORMER_DIGEST))
         .filter(digest -> !digest.isEmpty())
         .ifPresent(digest -> previous.put("digest:" + digest, changedAt.plus(GracePeriod.LENGTH)));
@@ -185,13 +196,18 @@ public record LoginHistory(
     var ids = new TreeSet<>(previous.keySet());
     ids.add(current);
     next.ifPresent(ids::add);
-    // After a revocation, an unknown login may be a revoked one that a restore has brought back.
-    boolean isSettled =
-        !subjectSuffix.isEmpty()
-            || (next.isEmpty()
-                && previous.isEmpty()
-                && changedAt.plus(GracePeriod.LENGTH).isBefore(now));
-    return new UserIdentity(name, current, ids, isSettled);
+    return new UserIdentity(name, current, ids, isSettled(next.isPresent(), now));
+  }
+
+  /**
+   * Returns whether ACLs may drop the user's logins that this history does not list. They may one
+   * day after the last change, and always after a revocation, because a restore can bring back
+   * revoked ones.
+   */
+  private boolean isSettled(boolean isRotating, Instant now) {
+    boolean wasRevoked = !subjectSuffix.isEmpty();
+    return wasRevoked
+        || (!isRotating && previous.isEmpty() && changedAt.plus(GracePeriod.LENGTH).isBefore(now));
   }
 
   public SortedMap<String, String> toAnnotations() {

@@ -96,7 +96,7 @@ public final class DeletedUserSweeper implements AutoCloseable {
     if (!resources().isNamespaced()) {
       return List.of();
     }
-    return observer.stores().of(cached).allIssued().entrySet().stream()
+    return observer.ensembleFacts().stores().of(cached).allIssued().entrySet().stream()
         .filter(entry -> entry.getValue().isRevokedByAbsenceFrom(cached))
         .map(entry -> toUser(UserIdentity.toResourceId(entry.getKey()), entry.getValue().uid()))
         .filter(this::isAbsent)
@@ -166,7 +166,12 @@ public final class DeletedUserSweeper implements AutoCloseable {
   private boolean awaitsRevocation(String owner, CachedEnsemble cached) {
     var name = UserIdentity.nameOf(SaslLogins.toResourceId(owner));
     return resources().isNamespaced()
-        && observer.stores().of(cached).findIssued(name).isRevokedByAbsenceFrom(cached);
+        && observer
+            .ensembleFacts()
+            .stores()
+            .of(cached)
+            .findIssued(name)
+            .isRevokedByAbsenceFrom(cached);
   }
 
   private TenantResources resources() {

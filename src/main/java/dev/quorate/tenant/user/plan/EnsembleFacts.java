@@ -34,6 +34,8 @@ public record EnsembleFacts(
     Optional<ConditionValue> superuserBlocker,
     CaSecrets cas) {
 
+  public static final long UNKNOWN_REVISION = 0;
+
   boolean hasKerberos() {
     return cached.ensemble().auth().kerberos().isPresent();
   }

@@ -37,6 +37,7 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
     }
     var claimed = facts.claimed();
     var last = latestRevocation(claimed);
+    // All logins in the Secret end if it is older than the revocation, as after a restore.
     boolean endsSecret = isRequested() || claimed.predates(last);
     var validSubject = claimed.subject(last.subjectSuffix());
     var ended = claimed.logins(facts.now()).filter(login -> !login.equals(validSubject));
@@ -49,7 +50,7 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
     if (endsSecret && facts.ownedSecret().isPresent() && canChangeAcls()) {
       writes.addAll(clearSecret(claimed, entry));
     }
-    return writes;
+    return List.copyOf(writes);
   }
 
   private Revocation recorded() {
@@ -75,20 +76,36 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
     boolean isNew =
         isRequested()
             && (!last.wasRecordedFor(request) || claimed.suffix().equals(last.subjectSuffix()));
-    if (!isNew && !last.equals(Revocation.UNKNOWN)) {
-      return last;
+    if (isNew) {
+      return revokeAll(claimed, revokedSaslCredentials(true));
     }
-    var logins = new ArrayList<>(revokedSaslCredentials(isNew));
-    logins.add(claimed.subject(last.subjectSuffix()));
-    if (!isNew && !claimed.suffix().isEmpty()) {
-      // Earlier releases kept the result of a revocation only in the user's Secret.
-      var history =
-          LoginHistory.fromAnnotations("", claimed.annotations(), _ -> false, facts.now());
-      return last.next(claimed.suffix(), history.changedAt(), request).plus(logins);
-    }
+    return last.equals(Revocation.UNKNOWN) ? completeEntry(claimed) : last;
+  }
+
+  /** Returns the entry that revokes all credentials that the user is known to have had. */
+  private Revocation revokeAll(ClaimedCredentials claimed, List<String> saslCredentials) {
+    var logins = new ArrayList<>(saslCredentials);
+    logins.add(claimed.subject(recorded().subjectSuffix()));
     logins.addAll(facts.lastLogins());
-    return last.next(suffixGenerator.get(), facts.now(), request)
+    return recorded()
+        .next(suffixGenerator.get(), facts.now(), facts.revocationRequest())
         .plus(ensemble.registered())
+        .plus(logins);
+  }
+
+  /**
+   * Replaces an entry that is damaged, or has only the user's name as in earlier releases. If the
+   * user's Secret was issued after that revocation, it shows the suffix and the time.
+   */
+  private Revocation completeEntry(ClaimedCredentials claimed) {
+    var logins = new ArrayList<>(revokedSaslCredentials(false));
+    if (claimed.suffix().isEmpty()) {
+      return revokeAll(claimed, logins);
+    }
+    logins.add(claimed.subject(""));
+    var history = LoginHistory.fromAnnotations("", claimed.annotations(), _ -> false, facts.now());
+    return recorded()
+        .next(claimed.suffix(), history.changedAt(), facts.revocationRequest())
         .plus(logins);
   }
 

@@ -4,8 +4,10 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.model.Durations;
+import dev.quorate.model.Reason;
 import dev.quorate.model.kubernetes.ClusterEvent;
 import dev.quorate.model.kubernetes.ConditionValue;
+import dev.quorate.model.kubernetes.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
@@ -25,6 +27,19 @@ record UserStatusRule(UserFacts facts) {
 
   /** No informer watches the Secret of {@code spec.passwordSecretName}. */
   private static final Duration PASSWORD_POLL_INTERVAL = Duration.ofSeconds(30);
+
+  /** The Secret shows a revocation that the record of revocations has lost. */
+  Optional<ConditionValue> findMissingRecord(EnsembleFacts ensemble) {
+    if (!facts.claimed().isRecordMissing()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ConditionValue.ofFalse(
+            Reason.REVOCATIONS_MISSING,
+            ("Secret %s lacks the last revocation of this user, so the operator cannot recognize the"
+                    + " revoked credentials; restore that Secret, or set the annotation %s to a new value")
+                .formatted(ensemble.recordName(), Labels.REVOKE_AT)));
+  }
 
   /** The Secret has been written. */
   UserPlan.Report issued(
