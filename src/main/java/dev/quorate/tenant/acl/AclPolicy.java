@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * grace period reported in the status expires. Unmanaged entries are kept, and no ACL loses its
  * last owner.
  *
- * @param owner the owner, who has all permissions; see {@link SubtreeOwnership}
+ * @param owner the owner, who has all permissions: a user name, or the placeholder EVERYBODY (any
+ *     client) or OTHERS (the identities in adopted ACLs), which can also be a previous owner
  * @param access the permissions of additional users, by user name
  * @param revoked the users whose permissions the operator granted earlier and must revoke
  * @param previousOwners the previous owners, who keep the permissions of the owner during the grace
@@ -48,16 +49,17 @@ public record AclPolicy(
 
   /** Changes no permission, and only updates the logins of users. */
   public static final AclPolicy LOGINS_ONLY =
-      preserving(SubtreeOwnership.UNKNOWN, OtherUsers.KEPT, false, Instant.EPOCH);
+      preserving(
+          SubtreeOwnership.UNKNOWN, OtherUsers.KEPT, /* protectsAll= */ false, Instant.EPOCH);
 
   /**
    * The ZookeeperUsers to which a policy grants nothing.
    *
    * @param areRemoved whether their entries are removed, however they got into an ACL
    * @param exempt the users that keep their entries while the spec is rejected
-   * @param former the names and chosen SASL logins of users that once had a grant, by which their
-   *     entries are recognized after they have been deleted; see also {@link #loginRecord} and
-   *     {@link #ANY_USER}
+   * @param former the names and custom SASL logins ({@code spec.login}) of users that once had a
+   *     grant, by which their entries are recognized after they have been deleted; see also {@link
+   *     #loginRecord} and {@link #ANY_USER}
    * @param grantedBelow the users whose grant was written into the ACLs below the root, so that its
    *     reduction or end must reach these ACLs too
    */
@@ -78,7 +80,7 @@ public record AclPolicy(
       grantedBelow = Set.copyOf(grantedBelow);
     }
 
-    /** Returns the element of {@code former} that links a chosen SASL login to its user. */
+    /** Returns the element of {@code former} that links a custom SASL login to its user. */
     public static String loginRecord(String name, String login) {
       return name + "=" + login;
     }
@@ -146,9 +148,7 @@ public record AclPolicy(
         otherUsers);
   }
 
-  /**
-   * Returns the names of the users that get permissions, or keep them while the spec is rejected.
-   */
+  /** Returns the users that get permissions, or keep them while the spec is rejected. */
   public Stream<String> grantedUsers() {
     return Stream.concat(
         Stream.of(owner).filter(SubtreeOwnership::isUser),
@@ -185,9 +185,7 @@ public record AclPolicy(
             .isPresent();
   }
 
-  /**
-   * Returns whether an entry is for a specific identity that has no grant and is not losing one.
-   */
+  /** Returns whether an entry is for an identity that has no grant and is not losing one. */
   boolean isUnexpected(AclEntry entry, UserIdentities userIdentities) {
     return SubtreeOwnership.isUser(owner)
         && !entry.isForAnyone()
@@ -201,17 +199,16 @@ public record AclPolicy(
     return aclForRoot(List.of(), userIdentities);
   }
 
-  /** Computes the ACL of the subtree's root znode from its current ACL. */
+  /** Computes the root's ACL. Once OTHERS has expired, only admitted users stay in it. */
   public List<AclEntry> aclForRoot(List<AclEntry> current, UserIdentities userIdentities) {
     var retained = new ArrayList<>(current);
     if (expiredOwners.contains(SubtreeOwnership.OTHERS) && hasKnownOwner(userIdentities)) {
       retained.removeIf(
           entry -> findUserName(entry, userIdentities).filter(this::admits).isEmpty());
     }
-    return computeAcl(retained, userIdentities, true);
+    return computeAcl(retained, userIdentities, /* appliesGrants= */ true);
   }
 
-  /** Computes the ACL of a znode below the root from its current ACL. */
   public List<AclEntry> aclForDescendant(List<AclEntry> current, UserIdentities userIdentities) {
     return computeAcl(current, userIdentities, protectsAll);
   }
@@ -239,7 +236,8 @@ public record AclPolicy(
   }
 
   /**
-   * Computes an ACL.
+   * Reduces the existing entries, gives each owner the permissions of the other owners, and then
+   * adds the grants.
    *
    * @param appliesGrants whether the grants to the owner and to additional users apply to this
    *     znode
@@ -269,6 +267,7 @@ public record AclPolicy(
     return builder.isEmpty() ? aclInsteadOfEmpty(current, builder) : builder.build();
   }
 
+  /** Servers reject an empty ACL, so the owner gets the znode, or else its entries stay. */
   private List<AclEntry> aclInsteadOfEmpty(List<AclEntry> current, AclBuilder builder) {
     if (otherUsers.areRemoved() || !otherUsers.grantedBelow().isEmpty()) {
       builder.grant(owner, Permission.ALL);
@@ -292,7 +291,7 @@ public record AclPolicy(
         .forEach(name -> builder.grant(name, permissions));
   }
 
-  /** Also recognizes the chosen login of a user that was deleted before it lost its grant. */
+  /** Also recognizes the custom login of a user that was deleted before it lost its grant. */
   Optional<String> findUserName(AclEntry entry, UserIdentities userIdentities) {
     var name = userIdentities.findUserName(entry);
     if (name.filter(userIdentities.existing()::contains).isPresent()) {
@@ -310,7 +309,6 @@ public record AclPolicy(
     return userIdentities.find(owner).isPresent();
   }
 
-  /** Returns whether the entry belongs to the current owner or to a previous owner. */
   private boolean isOwnerEntry(AclEntry entry, UserIdentities userIdentities) {
     return SubtreeOwnership.isUser(owner)
         && findUserName(entry, userIdentities)
@@ -319,7 +317,6 @@ public record AclPolicy(
             .isPresent();
   }
 
-  /** Returns the permissions that an existing entry keeps. */
   private Set<Permission> remainingPermissions(
       AclEntry entry, UserIdentities userIdentities, boolean appliesGrants) {
     if (entry.isForAnyone()) {
@@ -333,6 +330,10 @@ public record AclPolicy(
         : permissionsOfUser(entry, name, appliesGrants);
   }
 
+  /**
+   * Where the grants apply, a user gets exactly its grant. Elsewhere, its entry is only reduced or
+   * removed, and only if it stems from a grant or from an earlier ownership.
+   */
   private Set<Permission> permissionsOfUser(AclEntry entry, String name, boolean appliesGrants) {
     if (appliesGrants && access.containsKey(name)) {
       return access.get(name);
@@ -414,7 +415,7 @@ public record AclPolicy(
       user.ifPresent(identity -> grant(identity.name(), granted));
     }
 
-    /** A login that the user's Secret does not list may be in use until the identity is settled. */
+    /** Also counts and keeps a few logins that the Secret lacks, while they may be in use. */
     private boolean keepsLogin(UserIdentity user, String login) {
       return user.logins().contains(login)
           || (!user.isSettled()

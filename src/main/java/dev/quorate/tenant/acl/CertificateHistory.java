@@ -38,8 +38,11 @@ public record CertificateHistory(SortedMap<String, Instant> knownSince) {
     for (var name : policy.grantedUsers().toList()) {
       var user = users.find(name);
       knownSince.forEach((login, since) -> {
-        if (user.map(found -> found.logins().contains(login))
-            .orElseGet(() -> UserIdentity.isLoginOf(name, login))) {
+        boolean isOwnLogin =
+            user.isPresent()
+                ? user.get().logins().contains(login)
+                : UserIdentity.isLoginOf(name, login);
+        if (isOwnLogin) {
           next.put(login, since);
         }
       });

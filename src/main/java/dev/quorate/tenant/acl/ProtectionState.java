@@ -11,10 +11,13 @@ import java.util.stream.Stream;
  * Removing the field from a manifest never lowers the protection.
  */
 public enum ProtectionState {
-  /** Only the top znode, also by default: the path was adopted, or is from an earlier release. */
+  /**
+   * Only the top znode is protected unless the spec has Everything. Adopted paths and those of
+   * earlier releases start in this state.
+   */
   TOP,
 
-  /** Like {@link #TOP}, but becomes {@link #EVERYTHING} with an owner, unless the spec has Top. */
+  /** Like {@link #TOP}, but an unset field means {@link #EVERYTHING} once there is an owner. */
   DEFERRED,
 
   /** The whole subtree is protected. */

@@ -63,12 +63,13 @@ public record RemainingAccess(List<String> departed, List<String> recreated) {
       return false;
     }
     boolean hadGrant = policy.admits(name) || policy.otherUsers().former().contains(name);
+    boolean hasCredentials = users.find(name).isPresent();
+    if (hasCredentials) {
+      return hadGrant && policy.hasReplaced(name);
+    }
     // Without an owner, the operator does not decide who belongs in the ACLs.
-    boolean isStranger =
-        SubtreeOwnership.isUser(policy.owner()) && !users.existing().contains(name);
-    return users.find(name).isEmpty()
-        ? hadGrant || isStranger
-        : hadGrant && policy.hasReplaced(name);
+    return hadGrant
+        || (SubtreeOwnership.isUser(policy.owner()) && !users.existing().contains(name));
   }
 
   /**
@@ -118,6 +119,7 @@ public record RemainingAccess(List<String> departed, List<String> recreated) {
         String.join(",", names));
   }
 
+  /** The {@code request} is the value that the message suggests for {@code revoke-at}. */
   private static String describeEarlier(String name, String validity, String request) {
     var user = UserIdentity.toResourceId(name);
     var namespace = user.getNamespace().orElseThrow();

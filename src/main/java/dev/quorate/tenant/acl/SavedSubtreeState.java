@@ -60,8 +60,10 @@ public record SavedSubtreeState(
     }
     var former = new TreeSet<>(policy.otherUsers().former());
     if (!areAclsCurrent) {
+      // A revoked user counts as granted until its entries are gone, so that the removal continues.
       granted.addAll(policy.revoked());
     } else if (policy.protectsAll()) {
+      // The entries that unknown users had in adopted data have been removed.
       former.remove(AclPolicy.OtherUsers.ANY_USER);
     }
     return new SavedSubtreeState(

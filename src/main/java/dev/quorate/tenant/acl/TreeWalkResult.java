@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The result of a {@link TreeWalk}: the state of a subtree's ACLs after the walk updated them. It
- * also determines when the next walk is due.
+ * also determines when the next walk is due, and describes the result as a Protected condition.
  *
  * @param aclUsers the users in the ACLs, with the logins that the ACLs contain
  * @param descendants the number of znodes below the subtree's root
@@ -71,18 +71,16 @@ public record TreeWalkResult(
       return new OpenZnodes(count + 1, count == 0 ? path : example);
     }
 
-    /**
-     * Rounds the count, so that the status does not change with each znode that is created or
-     * deleted.
-     */
+    /** Rounds down to one significant digit, so that the status rarely changes. */
     private String describeCount() {
+      if (count == 1) {
+        return "1 znode is";
+      }
       int step = 1;
       while (count / step >= 10) {
         step *= 10;
       }
-      return count == 1
-          ? "1 znode is"
-          : (step == 1 ? count : "more than " + (count / step * step - 1)) + " znodes are";
+      return (step == 1 ? count : "more than " + (count / step * step - 1)) + " znodes are";
     }
   }
 
@@ -107,7 +105,7 @@ public record TreeWalkResult(
         worldReadable,
         ungranted,
         hasMixedLogins,
-        false,
+        /* complete= */ false,
         finishedAt,
         duration);
   }
@@ -150,13 +148,16 @@ public record TreeWalkResult(
   }
 
   private Instant regularWalkTime() {
-    boolean isUrgent = hasMixedLogins || tree.aclPolicy().protectsAll();
-    var minimum =
-        hasMixedLogins
-            ? ROTATION_INTERVAL
-            : tree.aclPolicy().protectsAll() ? PROTECT_ALL_INTERVAL : DEFAULT_INTERVAL;
-    var proportional = duration.multipliedBy(isUrgent ? URGENT_PAUSE_FACTOR : PAUSE_FACTOR);
-    return finishedAt.plus(proportional.compareTo(minimum) > 0 ? proportional : minimum);
+    if (hasMixedLogins) {
+      return afterPause(ROTATION_INTERVAL, URGENT_PAUSE_FACTOR);
+    }
+    return tree.aclPolicy().protectsAll()
+        ? afterPause(PROTECT_ALL_INTERVAL, URGENT_PAUSE_FACTOR)
+        : afterPause(DEFAULT_INTERVAL, PAUSE_FACTOR);
+  }
+
+  private Instant afterPause(Duration minimum, int factor) {
+    return finishedAt.plus(Collections.max(List.of(minimum, duration.multipliedBy(factor))));
   }
 
   /** Returns whether entries that the desired state removes may exist despite this walk. */
@@ -186,6 +187,7 @@ public record TreeWalkResult(
     return withGaps(ConditionValue.ofTrue(Reason.AS_EXPECTED, text + exception), atRoot);
   }
 
+  /** Adds unchecked nested paths, and then ungranted entries or else the previous owners. */
   private ConditionValue withGaps(ConditionValue base, UngrantedEntries remaining) {
     var condition = base;
     var requested = tree.neighbors().requestedPaths();

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * The identity of a ZookeeperUser in ACLs: its name and its logins, each in the form {@code
  * scheme:id}. The name includes the namespace, so that a user cannot impersonate a user of another
- * namespace.
+ * namespace. The static methods build and parse these names and logins.
  *
  * @param currentLogin the login of the credentials in the user's Secret
  * @param logins all valid logins; there are several during a rotation and for one day after it
@@ -55,7 +55,6 @@ public record UserIdentity(
     return user.getName() + "." + user.getNamespace().orElse("");
   }
 
-  /** Returns the resource that a name belongs to. */
   public static ResourceID toResourceId(String name) {
     int end = name.lastIndexOf('.');
     return new ResourceID(name.substring(0, Math.max(end, 0)), name.substring(end + 1));
@@ -67,7 +66,7 @@ public record UserIdentity(
    */
   public static UserIdentity revoked(String name) {
     var login = DIGEST_SCHEME + ":" + name + REVOKED_DIGEST;
-    return new UserIdentity(name, login, new TreeSet<>(List.of(login)), true);
+    return new UserIdentity(name, login, new TreeSet<>(List.of(login)), /* isSettled= */ true);
   }
 
   /** Returns whether this is the entry of a {@link #revoked} user, which no client can use. */
@@ -93,7 +92,11 @@ public record UserIdentity(
   public static boolean isLoginOf(String name, String login) {
     return login.matches(Pattern.quote(DIGEST_SCHEME + ":" + name + ":") + "[A-Za-z0-9+/=]{1,28}")
         || List.of(certificateLogin(name), certificateLogin(abbreviate(name)))
-            .contains(SUBJECT_SUFFIX.matcher(login).replaceFirst(""));
+            .contains(withoutSuffix(login));
+  }
+
+  private static String withoutSuffix(String subject) {
+    return SUBJECT_SUFFIX.matcher(subject).replaceFirst("");
   }
 
   /** Returns the common name of a user's certificate, whose length RFC 5280 limits. */
@@ -128,7 +131,6 @@ public record UserIdentity(
     return login.startsWith(SASL_SCHEME + ":");
   }
 
-  /** Returns the type of user that has this kind of login. */
   public static UserType typeOf(String login) {
     if (isSasl(login)) {
       return UserType.SASL;
@@ -140,26 +142,23 @@ public record UserIdentity(
     return login.startsWith(X509_SCHEME + ":");
   }
 
-  /**
-   * Returns the user name, or its abbreviation, in the ACL entry of a password or a certificate.
-   */
+  /** Returns the user name, or its abbreviation, in the entry of a password or certificate. */
   public static Optional<String> findUserName(AclEntry entry) {
     var id = entry.id();
     return switch (entry.scheme()) {
       case X509_SCHEME ->
-          Optional.of(id)
-              .filter(i -> i.startsWith(SUBJECT_PREFIX))
-              .map(i ->
-                  SUBJECT_SUFFIX.matcher(i.substring(SUBJECT_PREFIX.length())).replaceFirst(""));
+          id.startsWith(SUBJECT_PREFIX)
+              ? Optional.of(withoutSuffix(id.substring(SUBJECT_PREFIX.length())))
+              : Optional.empty();
       case DIGEST_SCHEME -> Optional.of(id.contains(":") ? id.substring(0, id.indexOf(':')) : id);
-
       default -> Optional.empty();
     };
   }
 
   /** Returns a copy for which it is unknown which logins the ACLs accept. */
   public UserIdentity withoutLogins() {
-    return new UserIdentity(name, currentLogin, Collections.emptySortedSet(), false);
+    return new UserIdentity(
+        name, currentLogin, Collections.emptySortedSet(), /* isSettled= */ false);
   }
 
   /** Returns the current login for display, without the password digest. */

@@ -147,6 +147,7 @@ public record AccessRecords(OperatorZnodes znodes) {
         readmit(fingerprint);
         denied.remove(fingerprint);
       } else if (revokedAgainAt != null && since < revokedAgainAt) {
+        // The newer time keeps an older copy of the record from readmitting the login.
         deny(fingerprint, revokedAgainAt);
       }
     }

@@ -29,8 +29,10 @@ import org.slf4j.event.Level;
 
 /**
  * Handles the ZookeeperUsers that are deleted without a finalizer, and so are not reconciled again.
- * It revokes those of a namespaced installation, and removes the SASL logins of all of them, also
- * from a paused ensemble. It runs periodically, because the operator may be down at the deletion.
+ * A namespaced installation (an operator with only Roles) uses no finalizer, so this class revokes
+ * its users from the record of issued users. In any installation, it removes the SASL logins of
+ * deleted and moved users, also from a paused ensemble. It runs periodically, because the operator
+ * may be down at the deletion.
  */
 public final class DeletedUserSweeper implements AutoCloseable {
 
@@ -75,6 +77,7 @@ public final class DeletedUserSweeper implements AutoCloseable {
   private void sweep(CachedEnsemble cached) {
     var absent = findAbsent(cached);
     if (!absent.isEmpty()) {
+      // If the CRD is being deleted too, that takes a moment to become visible.
       var _ =
           executor.schedule(
               () -> withEnsemble(cached.id(), current -> revoke(current, absent)),
@@ -89,9 +92,7 @@ public final class DeletedUserSweeper implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the users in the record of issued users that no longer exist, with only name and UID.
-   */
+  /** Returns the issued users that no longer exist, with only their name and UID. */
   private List<ZookeeperUser> findAbsent(CachedEnsemble cached) {
     if (!resources().isNamespaced()) {
       return List.of();
@@ -134,7 +135,8 @@ public final class DeletedUserSweeper implements AutoCloseable {
             && entry.isRevokedByAbsenceFrom(cached)
             && isAbsent(user)) {
           // Without an ensemble to revoke in, the entry no longer causes a revocation.
-          var spared = new IssuedUser(entry.uid(), "", entry.logins(), entry.paths());
+          var spared =
+              new IssuedUser(entry.uid(), /* revokeIn= */ "", entry.logins(), entry.paths());
           writer.execute(
               facts,
               isCascade ? List.of(new UserWrite.Register(spared)) : planner.planAbsence(facts));

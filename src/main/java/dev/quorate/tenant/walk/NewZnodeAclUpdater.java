@@ -110,10 +110,7 @@ final class NewZnodeAclUpdater implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether this updater has stopped, for example after a lost connection, and must be
-   * replaced.
-   */
+  /** Returns whether this updater must be replaced, for example after a lost connection. */
   boolean isStopped() {
     return stopped.isDone();
   }

@@ -28,9 +28,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Visits all znodes of a managed subtree, updates their ACLs and counts the znodes that are open to
- * every client. It updates a znode before it lists the children, because a client that is losing
- * its access can create children until then.
+ * Visits all znodes of a managed subtree, updates their ACLs, and collects the users, the entries
+ * that the spec does not grant, and the znodes that are open to every client. It updates a znode
+ * before it lists the children, because a client that is losing its access can create children
+ * until then.
  */
 public final class TreeWalk {
   /** The number of znodes that are requested together. */
@@ -66,8 +67,7 @@ public final class TreeWalk {
       throws RequestFailedException {
     var walk = new TreeWalk(session, target);
     var tree = target.tree();
-    // Use the monotonic clock. A change of the wall clock during the walk would delay the next
-    // walk.
+    // With the wall clock, a change of the time during this walk would delay the next one.
     long startNanos = System.nanoTime();
     tree.aclPolicy().grantedUsers().forEach(walk::recordUser);
     walk.visit(List.of(tree.path()));
@@ -85,11 +85,7 @@ public final class TreeWalk {
         Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  /**
-   * Updates the ACLs of the given znodes.
-   *
-   * @param paths may include znodes that were deleted or belong to other resources
-   */
+  /** Updates only the given znodes, which may have been deleted or belong to other resources. */
   static void updateZnodes(TreeSession session, WalkTarget target, Collection<String> paths)
       throws RequestFailedException {
     var descendants = paths.stream().filter(path -> !path.equals(target.tree().path())).toList();
@@ -110,10 +106,10 @@ public final class TreeWalk {
             SubtreeOwnership.UNKNOWN,
             AclPolicy.LOGINS_ONLY,
             new DesiredQuota.None(),
-            false,
-            false,
+            /* adopt= */ false,
+            /* isCrossNamespace= */ false,
             none,
-            "");
+            /* history= */ "");
     var walk = new TreeWalk(session, new WalkTarget(tree, users, () -> none));
     walk.updateAcls(session.readAcl(tree.ancestors()));
     walk.visit(List.of(path));
@@ -123,6 +119,7 @@ public final class TreeWalk {
   private void visit(List<String> paths) throws RequestFailedException {
     var nodes = session.readAcl(paths);
     if (updateAcls(nodes)) {
+      // Children may have been created before the update.
       nodes = session.readAcl(paths);
     }
     for (var node : nodes.entrySet()) {
@@ -144,20 +141,19 @@ public final class TreeWalk {
     }
   }
 
-  /**
-   * Updates the ACLs, and records their users and open znodes. Returns whether any was outdated.
-   */
+  /** Updates the ACLs, and returns whether any was outdated. */
   private boolean updateAcls(Map<String, ZnodeWithAcl> nodes) throws RequestFailedException {
-    var changes = findChanges(nodes, true);
+    var changes = findChanges(nodes, /* isFirstAttempt= */ true);
     boolean wasOutdated = !changes.isEmpty();
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !changes.isEmpty(); attempt++) {
       changes.keySet().removeAll(session.setAcl(changes));
-      changes = findChanges(session.readAcl(changes.keySet()), false);
+      changes = findChanges(session.readAcl(changes.keySet()), /* isFirstAttempt= */ false);
     }
     complete &= changes.isEmpty();
     return wasOutdated;
   }
 
+  /** Also records the users in the ACLs, and on the first attempt the findings for the status. */
   private Map<String, TreeSession.AclChange> findChanges(
       Map<String, ZnodeWithAcl> nodes, boolean isFirstAttempt) {
     // Get the nested ZookeeperZnodes after the ACLs were read. A new one exists before it writes an
@@ -169,6 +165,7 @@ public final class TreeWalk {
       if (!Collections.disjoint(lineage, neighbors.nestedPaths())) {
         return;
       }
+      // In a path that a different resource has only requested, just the logins are updated.
       boolean isOwn = Collections.disjoint(lineage, neighbors.requestedPaths());
       var desired = tree.restrict(path, desiredAcl(path, node.acl(), isOwn));
       desired.forEach(this::recordUser);

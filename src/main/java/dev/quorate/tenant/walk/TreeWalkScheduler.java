@@ -75,11 +75,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates the scheduler.
-   *
-   * @param onFinished called with each ZookeeperZnode whose walk has ended
-   */
+  /** Calls {@code onFinished} with each ZookeeperZnode whose walk has ended. */
   public TreeWalkScheduler(InstantSource clock, Consumer<ResourceID> onFinished) {
     this.clock = clock;
     this.onFinished = onFinished;
@@ -96,6 +92,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
 
   /**
    * Starts a walk if one is due or the desired state has changed, and returns the current status.
+   * Also starts or stops the watch for new znodes.
    *
    * @param isGated whether the members keep others out of new znodes
    */
@@ -107,15 +104,11 @@ public final class TreeWalkScheduler implements AutoCloseable {
       Supplier<TreeSession> sessionFactory) {
     var subtree = subtrees.computeIfAbsent(znode, _ -> new Subtree());
     var last = subtree.validResult();
-    if (last.filter(TreeWalkResult::hasMixedLogins).isPresent()
-        || target.tree().hasRotationInProgress(target.userIdentities())) {
-      var known = updatersByCluster.get(cluster);
-      var updater =
-          known == null
-              ? NewZnodeAclUpdater.start(sessionFactory)
-              : known.orSuccessor(sessionFactory);
-      updatersByCluster.put(cluster, updater);
-      updater.watch(znode, target);
+    boolean isRotating =
+        last.filter(TreeWalkResult::hasMixedLogins).isPresent()
+            || target.tree().hasRotationInProgress(target.userIdentities());
+    if (isRotating) {
+      updaterFor(cluster, sessionFactory).watch(znode, target);
     } else {
       stopWatching(znode);
     }
@@ -124,11 +117,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
     var due =
         isCurrent && subtree.failure.isEmpty()
             ? periodicWalkTime(subtree, isGated, updater.map(NewZnodeAclUpdater::size).orElse(0))
-            : subtree
-                .failure
-                .map(failure -> failure.at().plus(RETRY_DELAY))
-                .or(() -> last.map(TreeWalkResult::earliestRetryTime))
-                .orElse(Instant.EPOCH);
+            : retryTime(subtree);
     if (!clock.instant().isBefore(due) && subtree.walk.isDone()) {
       start(
           znode,
@@ -139,6 +128,23 @@ public final class TreeWalkScheduler implements AutoCloseable {
           });
     }
     return new WalkStatus(last, isCurrent, subtree.failure.map(Failure::message), due);
+  }
+
+  /** Starts the updater of new znodes if the ensemble has none that is running. */
+  private NewZnodeAclUpdater updaterFor(ResourceID cluster, Supplier<TreeSession> sessionFactory) {
+    return updatersByCluster.compute(
+        cluster,
+        (_, known) ->
+            known == null
+                ? NewZnodeAclUpdater.start(sessionFactory)
+                : known.orSuccessor(sessionFactory));
+  }
+
+  private static Instant retryTime(Subtree subtree) {
+    if (subtree.failure.isPresent()) {
+      return subtree.failure.get().at().plus(RETRY_DELAY);
+    }
+    return subtree.validResult().map(TreeWalkResult::earliestRetryTime).orElse(Instant.EPOCH);
   }
 
   private static Instant periodicWalkTime(Subtree subtree, boolean isGated, int rotations) {

@@ -37,11 +37,13 @@ import dev.quorate.zookeeper.znode.ZnodeWithAcl;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Executes the {@link ZnodePlan} of one reconciliation in the ensemble, the ConfigMap and the
- * index. The znodes below the root are left to a walk in the background.
+ * Executes the {@link ZnodePlan} of one reconciliation: writes the root znode, its ancestors and
+ * its quota, saves the state in the ConfigMap, and updates the index. The znodes below the root are
+ * left to a walk in the background.
  *
  * <p>It also writes the rule that the members enforce for the path. A <em>gate</em> is the rule
  * with which they deny each request in the subtree that the root's ACL does not allow.
@@ -98,12 +100,13 @@ final class SubtreeWriter {
         new AppliedSubtree(walk, gate, rootAcl, readAcl(tree.parent()), quotaProblem));
   }
 
+  /** Keeps the ACLs and the rule in line with the last valid spec. */
   WalkStatus preserve(ZnodePlan.Preserve plan) throws RequestFailedException {
     var tree = plan.tree();
     ancestorsOf(tree, plan.users()).updateAcls();
     var walk = scheduleWalk(tree, plan.users());
     var gate = gateOf(tree, facts.competitors().rules());
-    if (facts.competitors().findPathConflict(true).isPresent()) {
+    if (facts.competitors().findPathConflict(/* isProvisioned= */ true).isPresent()) {
       writeRule(gate, gate.forContestedPath(walk));
     } else if (facts.root().isPresent()) {
       writeRule(gate, gate.forRejectedSpec(walk, facts.savedState().protection()));
@@ -114,16 +117,16 @@ final class SubtreeWriter {
 
   private AncestorZnodes ancestorsOf(DesiredSubtree tree, UserIdentities users) {
     boolean removesAnyUser = tree.aclPolicy().otherUsers().removesAnyUser();
-    return new AncestorZnodes(
-        session,
-        tree,
-        users,
+    Predicate<String> isDeletedUser =
         name ->
             !users.existing().contains(name)
-                && dependencies.index().isPermanentlyDeleted(name, facts.now()),
-        name -> removesAnyUser && users.find(name).isEmpty() && !facts.isAwaitingReconcile(name));
+                && dependencies.index().isPermanentlyDeleted(name, facts.now());
+    Predicate<String> isForeignUser =
+        name -> removesAnyUser && users.find(name).isEmpty() && !facts.isAwaitingReconcile(name);
+    return new AncestorZnodes(session, tree, users, isDeletedUser, isForeignUser);
   }
 
+  /** Returns false if a client has created or changed the root first. */
   private boolean prepareRoot(ZnodePlan.Apply plan, AncestorZnodes ancestors)
       throws RequestFailedException {
     var tree = plan.tree();
@@ -166,7 +169,8 @@ final class SubtreeWriter {
   }
 
   /**
-   * Records which paths below this one tenants keep, because a restore changes the resources' ages.
+   * Records which paths below this one stay with resources of other namespaces (tenants). The
+   * resources' ages cannot show that, because a restore changes them.
    */
   private void recordKeptPaths(String path) throws RequestFailedException {
     var competitors = facts.competitors();
@@ -238,7 +242,7 @@ final class SubtreeWriter {
     return new SubtreeGate(facts.ensemble().running().access(), rules, tree);
   }
 
-  /** Returns the gate as it is afterwards. */
+  /** Writes the rule of a valid spec, and returns the gate as it is afterwards. */
   private SubtreeGate recordRule(ZnodePlan.Apply plan, WalkStatus walk, List<AclEntry> rootAcl)
       throws RequestFailedException {
     var tree = plan.tree();

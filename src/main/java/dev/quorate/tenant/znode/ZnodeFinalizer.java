@@ -28,9 +28,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages the finalizer of a ZookeeperZnode and cleans up after its deletion: removes the quota
- * and, with {@code retention: Delete}, the data and its rules. The finalizer is added only if such
- * cleanup is needed, and only after the path was provisioned. It does not prove that the resource
- * owns the path, because anyone can write a finalizer into a manifest.
+ * and, with {@code retention: Delete}, the data and the protection rules that the members enforce
+ * for it. The finalizer is added only if such cleanup is needed, and only after the path was
+ * provisioned. It does not prove that the resource owns the path, because anyone can write a
+ * finalizer into a manifest.
  */
 record ZnodeFinalizer(ZnodeObserver observer, SessionPool sessions) {
   private static final Logger LOG = LoggerFactory.getLogger(ZnodeFinalizer.class);
@@ -39,7 +40,6 @@ record ZnodeFinalizer(ZnodeObserver observer, SessionPool sessions) {
     return znode.getSpec().retention() == RetentionPolicy.DELETE;
   }
 
-  /** Adds the finalizer if a deletion needs cleanup, and removes it otherwise. */
   static void updateFinalizer(ZookeeperZnode znode, Context<ZookeeperZnode> context) {
     boolean needsCleanup = needsCleanup(znode);
     if (needsCleanup != znode.hasFinalizer(Labels.ZNODE_FINALIZER)) {
@@ -86,11 +86,7 @@ record ZnodeFinalizer(ZnodeObserver observer, SessionPool sessions) {
             true);
   }
 
-  /**
-   * Cleans up and removes the finalizer, or returns why the deletion has to wait.
-   *
-   * @param lookup the result of looking up the ensemble
-   */
+  /** Cleans up and removes the finalizer, or returns why the deletion has to wait. */
   Optional<ConditionValue> cleanUpAndRelease(
       ZookeeperZnode znode, EnsembleLookup.Result lookup, Context<ZookeeperZnode> context) {
     var blocker =
@@ -132,6 +128,7 @@ record ZnodeFinalizer(ZnodeObserver observer, SessionPool sessions) {
         && !ZnodeObserver.hasUnmanagedTop(competitors, session);
   }
 
+  /** Data is kept, with a warning, if the deletion is part of a larger one, such as a CRD's. */
   private static boolean isDeliberate(ZookeeperZnode znode, KubernetesClient client) {
     var cascadeCause = new CascadingDeletionDetector(client).findCascadeCause(znode);
     cascadeCause.ifPresent(cause ->

@@ -50,7 +50,7 @@ import java.util.Optional;
 /**
  * Reconciles ZookeeperZnode resources. Each one gets a znode path in the ensemble with ACLs and a
  * quota, and a ConfigMap with connection details. A reconciliation observes, plans, writes and
- * reports.
+ * reports. It also repairs the record of revocations, and runs the cleanup of a deleted resource.
  *
  * <p>If a temporary cause prevents that, such as a pause or a failed request, an up-to-date status
  * stays as it is, because applications can still use the path. Every other cause is reported, and
@@ -179,7 +179,7 @@ public final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
               : waitFor(znode, cause, isStatusCurrent(znode), context);
       case ZnodePlan.Reject(ConditionValue cause) -> {
         markAsRejected(znode);
-        yield report(znode, ZnodeReport.blocked(cause, false), context);
+        yield report(znode, ZnodeReport.blocked(cause, /* isProvisioned= */ false), context);
       }
       case ZnodePlan.Preserve preserve ->
           reportProvisioned(znode, rule.preserved(preserve, writer.preserve(preserve)), context);
@@ -194,6 +194,7 @@ public final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
   /** While a deletion waits, the subtree is still maintained, so that its users can rotate. */
   private UpdateControl<ZookeeperZnode> finalizeDeletion(
       ZookeeperZnode znode, EnsembleLookup.Result lookup, Context<ZookeeperZnode> context) {
+    // If the CRD or the namespace is being deleted too, that takes a moment to become visible.
     if (ZnodeFinalizer.deletesData(znode)
         && CascadingDeletionDetector.isTooRecent(znode, clock.instant())) {
       return requeueAfter(ResourceRequeueDelays.SOON);
@@ -278,6 +279,7 @@ public final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
     return report(znode, ZnodeReport.blocked(cause, ZnodePath.wasProvisioned(znode)), context);
   }
 
+  /** Also updates the finalizer, which only a resource with a path needs. */
   private UpdateControl<ZookeeperZnode> reportProvisioned(
       ZookeeperZnode znode, ZnodeReport report, Context<ZookeeperZnode> context) {
     if (!znode.isMarkedForDeletion()) {

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * <p>Each revocation generates a new <em>suffix</em> for the user's certificate subject. The record
  * and the Secret of any type of user both store it, so a difference shows that one is outdated.
  *
+ * <p>For a restored Secret, this class also corrects the history of logins in the annotations, so
+ * that the password that the restore has replaced stays valid for one day.
+ *
  * @param name the name by which servers identify the user
  */
 public record ClaimedCredentials(
@@ -67,6 +70,7 @@ public record ClaimedCredentials(
    */
   public boolean predates(Revocation revocation) {
     var changedAt = LoginHistory.parseChangedAt(annotations);
+    // With the same suffix, the time counts only if the Secret also names a login.
     boolean isDated =
         suffix().equals(revocation.subjectSuffix())
             ? !login().isEmpty() && changedAt.isAfter(Instant.EPOCH)
@@ -122,10 +126,16 @@ public record ClaimedCredentials(
         .flatMap(time -> Timestamps.parse(time).stream())
         .max(Instant::compareTo)
         .filter(time -> time.isAfter(changedAt.plus(MAX_WRITE_DELAY)) && time.isBefore(now))
-        .filter(_ -> !login().isEmpty() && UserIdentity.typeOf(login()) == UserType.PASSWORD)
-        .filter(_ -> suffix().isEmpty() && !revocations.contains(name))
+        .filter(_ -> isPasswordUserThatWasNeverRevoked())
         .ifPresent(time -> dated.put(Labels.PASSWORD_CHANGED_AT, time.toString()));
     return new ClaimedCredentials(name, data, dated, revocations);
+  }
+
+  private boolean isPasswordUserThatWasNeverRevoked() {
+    return !login().isEmpty()
+        && UserIdentity.typeOf(login()) == UserType.PASSWORD
+        && suffix().isEmpty()
+        && !revocations.contains(name);
   }
 
   private static boolean isForeignPasswordWrite(ManagedFieldsEntry entry) {

@@ -26,9 +26,13 @@ public record Denials(Set<String> fingerprints, Revocations applied) {
   /** Returns whether the members deny a login that the record has lost, and not just readmitted. */
   public boolean deniesUnrecorded(String login, Revocations current) {
     var fingerprint = Revocation.fingerprint(login);
-    return fingerprints.contains(fingerprint)
-        && !applied.deniedSince().containsKey(fingerprint)
-        && current.readmittedAt().getOrDefault(fingerprint, 0L)
-            <= applied.readmittedAt().getOrDefault(fingerprint, 0L);
+    if (!fingerprints.contains(fingerprint)) {
+      return false;
+    }
+    boolean wasRecorded = applied.deniedSince().containsKey(fingerprint);
+    boolean isReadmittedSince =
+        current.readmittedAt().getOrDefault(fingerprint, 0L)
+            > applied.readmittedAt().getOrDefault(fingerprint, 0L);
+    return !wasRecorded && !isReadmittedSince;
   }
 }

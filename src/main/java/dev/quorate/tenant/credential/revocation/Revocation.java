@@ -46,9 +46,7 @@ public record Revocation(
     Departure departure,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Long> readmitted) {
-  /**
-   * Stands for an entry that is absent, or that has only the user's name, as in earlier releases.
-   */
+  /** Stands for an absent entry, or one of an earlier release, which has only the user's name. */
   public static final Revocation UNKNOWN =
       new Revocation("", 0, "", List.of(), List.of(), Departure.NONE, false, null);
 
@@ -96,7 +94,14 @@ public record Revocation(
   public Revocation next(String suffix, Instant time, String annotation) {
     long nextTime = Math.max(revokedAt + 1, time.toEpochMilli());
     return new Revocation(
-        suffix, nextTime, fingerprint(annotation), logins, principals, departure, true, readmitted);
+        suffix,
+        nextTime,
+        fingerprint(annotation),
+        logins,
+        principals,
+        departure,
+        /* pending= */ true,
+        readmitted);
   }
 
   /** Adds logins in the form {@code scheme:id}. A SASL login stands for a Kerberos principal. */
@@ -120,7 +125,7 @@ public record Revocation(
   public Revocation departed(List<String> saslNames, List<String> paths) {
     return with(
         new Departure(
-            true,
+            /* absent= */ true,
             Stream.concat(saslNames.stream(), departure.saslNames().stream())
                 .limit(MAX_DEPARTURE_ITEMS)
                 .toList(),
@@ -137,12 +142,19 @@ public record Revocation(
   /** Records that the last revocation is in effect. */
   Revocation confirmed() {
     return new Revocation(
-        subjectSuffix, revokedAt, request, logins, principals, departure, false, readmitted);
+        subjectSuffix,
+        revokedAt,
+        request,
+        logins,
+        principals,
+        departure,
+        /* pending= */ false,
+        readmitted);
   }
 
   /** Records that the name is no longer absent: a user with this name has credentials again. */
   Revocation withPresentUser() {
-    return with(new Departure(false, departure.saslNames(), departure.paths()));
+    return with(new Departure(/* absent= */ false, departure.saslNames(), departure.paths()));
   }
 
   /** Returns the fingerprints of the logins that the members must deny. */

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 /**
  * The immutable record of an ensemble's revoked credentials, with one {@link Revocation} for each
  * user name. Every password, certificate subject and Kerberos principal is checked against it
- * before it reaches an ACL or the members. It also keeps the JSON of each entry, so that a change
- * parses and formats only the entries that it affects.
+ * before it reaches an ACL or the members. The record stores <em>fingerprints</em>, which are short
+ * hashes of the logins. It also keeps the JSON of each entry, so that a change parses and formats
+ * only the entries that it affects.
  */
 public final class Revocations {
   public static final Revocations NONE = new Revocations("", Map.of());
@@ -35,11 +36,7 @@ public final class Revocations {
   private final SortedMap<String, Revocation> entries = new TreeMap<>();
   private final Set<String> fingerprints = new HashSet<>();
 
-  /**
-   * Parses the record.
-   *
-   * @param texts the entries as JSON, by user name
-   */
+  /** Parses the entries, which are given as JSON by user name. */
   public Revocations(String clusterNamespace, Map<String, String> texts) {
     this(clusterNamespace, texts, name -> parse(texts.get(name)));
   }
@@ -119,11 +116,10 @@ public final class Revocations {
     return "password:" + name + ":" + digest;
   }
 
-  /**
-   * Returns the logins under which all passwords of an entry of the members' Secret are recorded.
-   */
+  /** Returns such a login for each current, replaced and revoked password of a SASL entry. */
   public static Stream<String> saslPasswords(SaslLogin login) {
-    return login.revoke("").lifecycle().revoked().stream()
+    // The revoked copy lists the digests of all three kinds.
+    return login.revoke(/* revocationId= */ "").lifecycle().revoked().stream()
         .map(digest -> saslPassword(login.name(), digest));
   }
 
@@ -154,7 +150,6 @@ public final class Revocations {
     return withTexts(next);
   }
 
-  /** Returns the names of the users whose entry matches. */
   public List<String> find(Predicate<Revocation> filter) {
     return entries.entrySet().stream()
         .filter(entry -> filter.test(entry.getValue()))
@@ -225,6 +220,7 @@ public final class Revocations {
     return change(different.toList(), name -> of(name).merge(other.of(name)));
   }
 
+  /** Merges two versions of one entry, given as JSON. */
   public static String mergeTexts(String first, String second) {
     return format(parse(first).merge(parse(second)));
   }

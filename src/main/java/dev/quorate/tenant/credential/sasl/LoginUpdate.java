@@ -34,7 +34,8 @@ import java.util.function.Supplier;
  * Computes the next entry of a Sasl user in the Secret from which the members read the SASL logins.
  * With DIGEST-MD5, it chooses the password, and keeps replaced ones valid for one day. With
  * Kerberos, the entry has no password, and a revoked principal is rejected until the annotation
- * {@code readmit-at} requests its readmission.
+ * {@code readmit-at} requests its readmission. An entry is PENDING until the members and the user's
+ * Secret have its password, then ACTIVE, and RETIRED or REVOKED once the login has ended.
  *
  * @param provided the password from {@code spec.passwordSecretName}
  * @param hasUnrecordedDenial whether the members deny the name, although the record of revocations
@@ -69,6 +70,7 @@ public record LoginUpdate(
     return "principals:" + SaslLogins.ownerOf(user) + ":" + requestId(user, Labels.REVOKE_AT);
   }
 
+  /** Returns whether the user is outside the ensemble's namespace. */
   public boolean isTenant() {
     return !user.getMetadata().getNamespace().equals(ensemble.names().namespace());
   }
@@ -133,6 +135,7 @@ public record LoginUpdate(
         : Optional.empty();
   }
 
+  /** Throws if a different user has the name. Only a non-tenant may take over a retired one. */
   private Optional<SaslLogin> findOwnEntry(Map<String, SaslLogin> logins)
       throws LoginRejectedException {
     var entry = logins.get(spec.aclName());
@@ -150,24 +153,29 @@ public record LoginUpdate(
   /** Returns a first entry. A revoked principal stays revoked if its entry was lost or renamed. */
   private SaslLogin newEntry(Map<String, SaslLogin> logins) {
     var revocationId = requestId(user, Labels.REVOKE_AT);
+    // Without a record or any entry, it is unknown which principal revoke-at was meant for.
     boolean mayBeUnrecorded =
         !revocationId.isEmpty()
             && !revocations.isRevoked(recordMarker(user))
             && logins.values().stream()
                 .noneMatch(login -> login.owner().equals(SaslLogins.ownerOf(user)));
     var lastLogin = SecretData.decode(published(), ResourceKeys.USERNAME).orElse("");
+    // A revocation removes the JAAS configuration from the user's Secret, but keeps the username.
     boolean isRevoked =
         !published().containsKey(SaslCredentials.JAAS_KEY)
             && (mayBeUnrecorded || lastLogin.equals(spec.login()));
     return new SaslLogin(
         spec.aclName(),
         SaslLogins.ownerOf(user),
-        0,
+        /* revision= */ 0,
         rotationId(user, ensemble),
         Optional.empty(),
         Collections.emptySortedMap(),
         new SaslLogin.Lifecycle(
-            "", isRevoked ? State.REVOKED : State.RETIRED, revocationId, List.of()));
+            /* ownerUid= */ "",
+            isRevoked ? State.REVOKED : State.RETIRED,
+            revocationId,
+            List.of()));
   }
 
   /**
@@ -181,6 +189,7 @@ public record LoginUpdate(
         && (published().isEmpty() || userSecret.orElseThrow().hasOwnerReferenceFor(uid));
   }
 
+  /** Revokes them only if no password is provided, because that may be the same one again. */
   private SaslLogin withoutPasswordsOfPredecessor(SaslLogin old) {
     return provided.isPresent()
         ? old.withState(State.RETIRED)

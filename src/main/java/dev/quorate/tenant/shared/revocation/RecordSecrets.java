@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * later if they are large.
  */
 public final class RecordSecrets {
-  /** A rolled back operator adds the copy in the ensemble to the first Secret, which has 1 MiB. */
+  /** Half of a Secret's limit, because a rolled back operator adds entries to the first Secret. */
   private static final int MAX_BYTES = 512 * 1024;
 
   private static final int BYTES_READ_PER_SECOND = 64 * 1024;
@@ -88,7 +88,8 @@ public final class RecordSecrets {
       found.put(0, Part.of(first));
     }
     boolean isLarge = first != null && RecordLayout.size(found.get(0).entries()) > MAX_BYTES / 2;
-    if (!isLoaded || isLarge || !parts.tailMap(1).isEmpty()) {
+    boolean hadFurtherSecrets = !parts.tailMap(1).isEmpty();
+    if (!isLoaded || isLarge || hadFurtherSecrets) {
       listFurtherSecrets(ensemble).forEach((number, secret) -> found.put(number, Part.of(secret)));
     }
     parts.clear();
@@ -134,6 +135,7 @@ public final class RecordSecrets {
       var current = read(ensemble);
       var next = change.apply(current);
       if (next.equals(current)) {
+        // A failed attempt may have written a part of the change.
         return attempt > 1;
       }
       try {
@@ -190,7 +192,9 @@ public final class RecordSecrets {
       var owners = new ArrayList<>(secret.getMetadata().getOwnerReferences());
       boolean isOwned = owners.removeIf(owner -> owner.getKind().equals(ensemble.owner().kind()));
       // Like the PVCs of a paused ensemble, the Secrets can only lose their owner.
-      if (desired.isEmpty() ? isOwned : (owners.isEmpty() && !isOwned && !ensemble.paused())) {
+      boolean losesOwner = desired.isEmpty() && isOwned;
+      boolean getsOwner = !desired.isEmpty() && owners.isEmpty() && !isOwned && !ensemble.paused();
+      if (losesOwner || getsOwner) {
         owners.addAll(desired);
         var patch = MergePatch.of("metadata.ownerReferences", owners);
         parts.put(number, Part.of(new ObjectWriter(client).mergePatch(secret, patch)));

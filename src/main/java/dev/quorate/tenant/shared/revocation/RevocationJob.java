@@ -108,9 +108,11 @@ final class RevocationJob {
     }
   }
 
+  /** Applies the record unless the ensemble blocks that, and updates its Secrets' owners. */
   private Duration work(CachedEnsemble cached, RevocationStore store)
       throws RequestFailedException {
     boolean isActive = cached.running().access().isActive();
+    // Without enforcement, an empty record is not read again.
     var record = isActive || !store.lastRead().isEmpty() ? store.read() : store.lastRead();
     var blocker = findBlocker(cached);
     if (!isActive || blocker.isPresent()) {
@@ -127,10 +129,13 @@ final class RevocationJob {
   private Duration apply(CachedEnsemble cached, RevocationStore store, Revocations stored)
       throws RequestFailedException {
     boolean isActive = cached.running().access().isActive();
-    boolean hasPaths = startCleaning(cached, store, stored);
+    boolean hasAclsToClean = startCleaning(cached, store, stored);
+    // Users must learn of denials that the record has lost, so an empty record is applied for them.
     var applied =
         isActive && (!stored.isEmpty() || store.hasUsers()) ? deny(cached, store) : stored;
-    if (report(confirm(cached, store, applied), name -> describeWait(cached, name)) || hasPaths) {
+    var confirmed = confirm(cached, store, applied);
+    boolean hasPending = report(confirmed, name -> describeWait(cached, name));
+    if (hasPending || hasAclsToClean) {
       return ResourceRequeueDelays.WHILE_WAITING;
     }
     return isActive && !applied.isEmpty() ? CHECK_INTERVAL : IDLE;
@@ -152,9 +157,7 @@ final class RevocationJob {
         : Optional.of("the ensemble has not formed its first quorum");
   }
 
-  /**
-   * Writes the missing access records, and returns the revocations that the members now enforce.
-   */
+  /** Writes the missing access records, and returns the revocations that are now enforced. */
   private Revocations deny(CachedEnsemble cached, RevocationStore store)
       throws RequestFailedException {
     try (var session = dependencies.sessions().shared(cached)) {
@@ -162,6 +165,7 @@ final class RevocationJob {
       var records = new AccessRecords(znodes);
       var record = store.synchronize(znodes, this::requeueUser);
       var existing = new Denials(records.findDenied(), record);
+      // If the write fails, these users stay in the field and are reported as pending.
       undenied = new HashSet<>(record.find(entry -> !existing.covers(entry)));
       store.setDenials(records.apply(record, existing.fingerprints()));
       undenied.forEach(this::requeueUser);
@@ -188,6 +192,7 @@ final class RevocationJob {
   /** Returns whether the revoked logins of a user are gone from the ACLs of its subtrees. */
   private boolean hasCleanAcls(CachedEnsemble cached, String name, Revocations record) {
     var departure = record.of(name).departure();
+    // The entry of a deleted or moved user lists the subtrees that have yet to be cleaned.
     if (departure.absent() || !departure.paths().isEmpty()) {
       return departure.paths().isEmpty();
     }

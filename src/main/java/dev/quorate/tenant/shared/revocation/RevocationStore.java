@@ -121,7 +121,7 @@ public final class RevocationStore {
     return merged;
   }
 
-  /** Makes the Secrets of both records follow the retention of the PVCs. */
+  /** Sets the owner of both records' Secrets, so that they are retained if the PVCs are. */
   void updateOwners() {
     secrets.updateOwners(ensemble);
     issuedSecrets.updateOwners(ensemble);
@@ -159,9 +159,7 @@ public final class RevocationStore {
         });
   }
 
-  /**
-   * Wakes the job for the first user, because members may deny a login that the record has lost.
-   */
+  /** Wakes the job for the first user, because members may deny a login that the record lost. */
   public void onUserFound() {
     if (!hasUsers.getAndSet(true)) {
       listener.run();

@@ -28,7 +28,8 @@ import java.util.function.UnaryOperator;
 /**
  * Implements {@code spec.whenDeleted: Revoke}, the default: ends all credentials of a user that is
  * deleted or has a new ensemble. The finalizer is released as soon as the revocation is recorded,
- * because a background job updates the members and the ACLs from that record.
+ * because a background job updates the members and the ACLs from that record. A user that was
+ * deleted without a finalizer is revoked from the record of issued users.
  *
  * @param suffixGenerator generates the suffix for the certificates of a later user with this name
  */
@@ -52,7 +53,8 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
   }
 
   UserPlan plan() {
-    // A deleted user without a cause has whenDeleted: Keep, or never had credentials.
+    // CASCADE: the CRD or the ensemble is deleted too, so nothing is revoked. The same applies
+    // without a cause, when the user has whenDeleted: Keep or never had credentials.
     return switch (facts.departure().orElse(DepartureCause.CASCADE)) {
       case UNKNOWN -> UserPlan.keepStatus(ResourceRequeueDelays.SOON);
       case CASCADE -> releaseFinalizer();
@@ -73,7 +75,7 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
 
   private static UserPlan releaseFinalizer() {
     return UserPlan.keepStatus(ResourceRequeueDelays.SOON)
-        .after(List.of(new UserWrite.SetFinalizer(false, Optional.empty())));
+        .after(List.of(new UserWrite.SetFinalizer(/* isSet= */ false, Optional.empty())));
   }
 
   private List<UserWrite> revoke() {
@@ -139,6 +141,7 @@ public record DepartureRule(UserFacts facts, Supplier<String> suffixGenerator) {
     UnaryOperator<Revocations> change =
         all -> {
           var last = all.of(name);
+          // This departure was already recorded before a crash or a retry.
           if (last.departure().absent() && last.wasRecordedFor(request)) {
             return all;
           }

@@ -35,11 +35,7 @@ record Publication(
       REVOKING.withMessage(
           "the members deny the revoked credentials; the operator is adding the new ones to the ACLs");
 
-  /**
-   * Returns the plan.
-   *
-   * @param isRotated whether the credentials replace those that applications use
-   */
+  /** The credentials are rotated if they replace those that applications use. */
   UserPlan plan(boolean isRotated) {
     var events = new ArrayList<ClusterEvent>();
     if (isRotated) {

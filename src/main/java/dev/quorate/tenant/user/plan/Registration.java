@@ -16,8 +16,9 @@ import java.util.Optional;
  * issued-for} names the ensemble, and the ensemble's record of issued users has its logins and
  * paths.
  *
- * <p>A namespaced installation revokes from that record alone. Kubernetes deletes the operator's
- * Role together with a namespace, so nothing could remove a finalizer.
+ * <p>A namespaced installation (an operator with only Roles) revokes from that record alone.
+ * Kubernetes deletes the operator's Role together with a namespace, so nothing could remove a
+ * finalizer.
  */
 record Registration(UserFacts facts) {
 
@@ -36,6 +37,7 @@ record Registration(UserFacts facts) {
     return register.equals(register(List.of())) ? List.of() : bestEffort(register);
   }
 
+  /** If the API server rejects these writes, the user still gets its credentials. */
   private static List<UserWrite> bestEffort(List<UserWrite> writes) {
     return writes.isEmpty() ? List.of() : List.of(new UserWrite.BestEffort(writes));
   }
@@ -44,6 +46,7 @@ record Registration(UserFacts facts) {
     var user = facts.user();
     var issuedFor = desiredAnnotation();
     boolean wasSet = user.hasFinalizer(Labels.REVOKE);
+    // A namespaced installation only keeps an existing finalizer while it cannot register the user.
     boolean isSet =
         issuedFor.isPresent()
             && (!facts.isNamespaced() || (wasSet && facts.admittedEnsemble().isEmpty()));
@@ -74,6 +77,7 @@ record Registration(UserFacts facts) {
         facts.isNamespaced() && IssuedFor.isRevokedWhenDeleted(facts.user());
     var revokeIn = isRevokedByAbsence ? ensemble.cached().ensemble().owner().uid() : "";
     var entry = new IssuedUser(facts.uid(), revokeIn, last.logins(), pathsIn(ensemble).paths());
+    // At its first registration, the user may already have credentials in its Secret.
     if (!last.uid().equals(facts.uid()) && facts.ownedSecret().isPresent()) {
       entry = entry.plus(facts.claimed().logins(facts.now()).toList());
     }

@@ -77,7 +77,7 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
         isRequested()
             && (!last.wasRecordedFor(request) || claimed.suffix().equals(last.subjectSuffix()));
     if (isNew) {
-      return revokeAll(claimed, revokedSaslCredentials(true));
+      return revokeAll(claimed, revokedSaslCredentials(/* includesRequest= */ true));
     }
     return last.equals(Revocation.UNKNOWN) ? completeEntry(claimed) : last;
   }
@@ -98,7 +98,7 @@ record RevocationRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> 
    * user's Secret was issued after that revocation, it shows the suffix and the time.
    */
   private Revocation completeEntry(ClaimedCredentials claimed) {
-    var logins = new ArrayList<>(revokedSaslCredentials(false));
+    var logins = new ArrayList<>(revokedSaslCredentials(/* includesRequest= */ false));
     if (claimed.suffix().isEmpty()) {
       return revokeAll(claimed, logins);
     }

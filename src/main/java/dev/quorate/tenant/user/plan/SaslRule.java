@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /**
  * Gives the members the login of a Sasl user, and rotates its password. A client fails permanently
  * on a member that does not know its password, so the user's Secret gets a password only after all
- * serving members have it. A replaced password stays valid for one day.
+ * serving members have it. A replaced password stays valid for one day. The rule also readmits a
+ * name that the members deny because of an earlier revocation.
  */
 record SaslRule(UserFacts facts, EnsembleFacts ensemble, LoginUpdate update) {
 
@@ -141,6 +142,7 @@ record SaslRule(UserFacts facts, EnsembleFacts ensemble, LoginUpdate update) {
     return credentials(stored().password(), Optional.empty()).isPublishedIn(facts.secretData());
   }
 
+  /** Returns why the members cannot accept the user's newest credentials yet. */
   private Optional<String> findLoadingDelay() {
     if (isPublished() && stored().lifecycle().state() != SaslLogin.State.PENDING) {
       return Optional.empty();

@@ -64,11 +64,7 @@ record SecretRule(UserFacts facts, EnsembleFacts ensemble, Supplier<String> pass
             .orElse(ConditionValue.ofFalse(Reason.CREDENTIALS_INVALID, revoked)));
   }
 
-  /**
-   * Plans the Secret.
-   *
-   * @param sasl the login of a Sasl user, which the members already have
-   */
+  /** The members must already have the login {@code sasl}, which only a Sasl user has. */
   UserPlan plan(Optional<SaslCredentials> sasl) {
     var source = new CredentialSource(facts, ensemble, passwordGenerator);
     IssuedCredentials credentials;

@@ -31,7 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which of the ZookeeperZnodes of an ensemble owns a path and its quota.
+ * Relates one ZookeeperZnode to those with overlapping paths: which one owns a path and its quota,
+ * and which znodes this one must leave alone. A <em>tenant</em> is a namespace other than the
+ * ensemble's. A resource is <em>provisioned</em> once the operator has given it its path.
  *
  * <ul>
  *   <li>Within a namespace, the innermost resource owns a znode.
@@ -48,7 +50,7 @@ import java.util.stream.Stream;
  *     their path, even if their spec has other errors
  * @param clusterNamespace the namespace of the ensemble
  * @param keptPaths the recorded paths of tenants, by the path of the resource above them
- * @param rules what the members enforce at and above the path
+ * @param rules the protection rules that the members enforce at and above the path
  * @param subtrees what the operator knows about the subtrees of this resource and the candidates
  */
 public record CompetingZnodes(
@@ -66,7 +68,7 @@ public record CompetingZnodes(
     keptPaths = Map.copyOf(keptPaths);
   }
 
-  /** Returns whether a different resource with an overlapping path is a candidate. */
+  /** Returns whether a resource with an overlapping path is one of the candidates. */
   public static boolean isCandidate(ZookeeperZnode other, CachedEnsemble ensemble) {
     return ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace())
         && (wasProvisioned(other) || mayUsePath(other, ensemble));
@@ -116,7 +118,7 @@ public record CompetingZnodes(
         .filter(kept -> !isTenant(znode) && ZnodePath.isBelow(kept, path));
   }
 
-  /** A resource that adopts the top znode of a tenant without an owner only sets its quota. */
+  /** A resource without an owner that adopts a top-level znode only sets the quota there. */
   private static boolean sharesItsSubtree(ZookeeperZnode resource) {
     return ZnodePath.of(resource).lastIndexOf('/') == 0
         && Boolean.TRUE.equals(resource.getSpec().adopt())
@@ -137,10 +139,6 @@ public record CompetingZnodes(
         .filter(other ->
             wasProvisioned(other)
                 || ZnodePolicyValidator.validate(other, clusterNamespace).isEmpty());
-  }
-
-  private static String uid(ZookeeperZnode znode) {
-    return znode.getMetadata().getUid();
   }
 
   private static boolean mayUsePath(ZookeeperZnode znode, CachedEnsemble ensemble) {
@@ -181,10 +179,11 @@ public record CompetingZnodes(
       return true;
     }
     var recorded = keptPaths.get(ZnodePath.of(outer));
-    // Earlier releases compared the ages, so the first record after an upgrade does too.
-    return recorded == null
-        ? hasPath(inner) && createdAt(inner).compareTo(createdAt(outer)) < 0
-        : recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
+    if (recorded == null) {
+      // Earlier releases compared the ages, so the first record after an upgrade does too.
+      return hasPath(inner) && createdAt(inner).compareTo(createdAt(outer)) < 0;
+    }
+    return recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
   }
 
   private static String name(ZookeeperZnode znode) {
@@ -250,9 +249,11 @@ public record CompetingZnodes(
       return !wasRefusedItsPath(other)
           && (overrides(other, znode) || ZnodePath.isBelow(ZnodePath.of(other), path));
     }
-    return !outranks(znode, other)
-        && path.equals(ZnodePath.of(other))
-        && (wasProvisioned(other) == isProvisioned ? isOlder(other) : wasProvisioned(other));
+    if (outranks(znode, other) || !path.equals(ZnodePath.of(other))) {
+      return false;
+    }
+    // With equal rank and path, the provisioned resource wins, and otherwise the older one.
+    return wasProvisioned(other) == isProvisioned ? isOlder(other) : wasProvisioned(other);
   }
 
   private boolean isOlder(ZookeeperZnode other) {
@@ -260,26 +261,32 @@ public record CompetingZnodes(
   }
 
   private static String creationOrderKey(ZookeeperZnode znode) {
-    return createdAt(znode) + " " + uid(znode);
+    return createdAt(znode) + " " + znode.getMetadata().getUid();
   }
 
   private static String createdAt(ZookeeperZnode znode) {
     return znode.getMetadata().getCreationTimestamp();
   }
 
+  /**
+   * Returns the paths that other resources restrict: nested paths that they manage or request,
+   * parents below which a tenant must not delete, and ancestors whose ACLs must stay unchanged.
+   */
   public DesiredSubtree.Neighbors neighbors() {
     var path = ZnodePath.of(znode);
     var nested = nestedZnodes().collect(Collectors.partitioningBy(this::hasPath));
+    var provisioned = nested.get(true);
+    var unprovisioned = nested.get(false);
     var managed =
-        Stream.concat(nested.get(true).stream().map(ZnodePath::of), recordedBelow())
+        Stream.concat(provisioned.stream().map(ZnodePath::of), recordedBelow())
             .collect(Collectors.toSet());
     var requested =
-        nested.get(false).stream()
+        unprovisioned.stream()
             .map(ZnodePath::of)
             .filter(inner -> managed.stream().noneMatch(top -> ZnodePath.isWithin(inner, top)))
             .collect(Collectors.toSet());
     var guardedParents =
-        nested.get(true).stream()
+        provisioned.stream()
             .filter(other -> outranks(other, znode))
             .map(ZnodePath::of)
             .map(child -> child.substring(0, child.lastIndexOf('/')))
@@ -305,9 +312,7 @@ public record CompetingZnodes(
         .filter(other -> !overrides(znode, other) && !wasRefusedItsPath(other));
   }
 
-  /**
-   * Returns whether the other resource is in a different namespace and was rejected with PathTaken.
-   */
+  /** Returns whether a resource of a different namespace was rejected with PathTaken. */
   private boolean wasRefusedItsPath(ZookeeperZnode other) {
     return !hasPath(other)
         && !other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace())
@@ -322,19 +327,14 @@ public record CompetingZnodes(
         .findFirst();
   }
 
-  /**
-   * Returns whether another resource requests the same path, as happens when a resource is renamed.
-   */
+  /** Returns whether another resource requests the same path, as it does after a rename. */
   public boolean hasSuccessor() {
     var path = ZnodePath.of(znode);
     return candidates.stream()
         .anyMatch(other -> !other.isMarkedForDeletion() && ZnodePath.of(other).equals(path));
   }
 
-  /**
-   * Returns an InvalidSpec condition if a resource with priority has a quota above or below this
-   * path.
-   */
+  /** Returns InvalidSpec if a resource with priority has a quota above or below this path. */
   Optional<ConditionValue> findQuotaConflict() {
     var path = ZnodePath.of(znode);
     return validCandidates()

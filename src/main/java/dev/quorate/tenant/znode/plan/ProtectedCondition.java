@@ -20,7 +20,7 @@ import java.util.Set;
  * Computes the condition Protected of a ZookeeperZnode whose spec is valid. It is True only if no
  * other client can read, change, delete or replace a znode. Otherwise it names each gap: a missing
  * owner, open or ungranted ACL entries in the subtree, or a parent whose ACL allows deleting the
- * root.
+ * root. If the members do not enforce the protection, the message also gives the reason.
  */
 public record ProtectedCondition(
     AppliedSubtree subtree, UserIdentities users, ResourceNames names) {
@@ -59,13 +59,14 @@ public record ProtectedCondition(
     var below = describeSubtree(walk.lastResult().get());
     var gap = findParentGap();
     var condition = gap.isPresent() ? TreeWalkResult.withGap(below, gap.get()) : below;
+    var scanCause = findScanCause(gap.isPresent());
+    if (scanCause.isEmpty()) {
+      return Optional.of(condition);
+    }
     return Optional.of(
-        findScanCause(gap.isPresent())
-            .map(cause ->
-                condition.withMessage(
-                    "%s; the members do not protect this path, so the operator checks its ACLs periodically: %s"
-                        .formatted(condition.message(), cause)))
-            .orElse(condition));
+        condition.withMessage(
+            "%s; the members do not protect this path, so the operator checks its ACLs periodically: %s"
+                .formatted(condition.message(), scanCause.get())));
   }
 
   private DesiredSubtree tree() {
@@ -121,14 +122,18 @@ public record ProtectedCondition(
                 .formatted(tree().parent(), client, tree().path(), remedy)));
   }
 
-  /** Returns why the members do not provide a protection that the subtree needs. */
+  /**
+   * Returns why the members do not provide a protection that the subtree needs: that of all its
+   * znodes with {@code protect: Everything}, and otherwise that of a top-level root from deletion.
+   */
   private Optional<String> findScanCause(boolean hasParentGap) {
-    var gap = subtree.gate().enforcement().gap();
+    var notEnforced = subtree.gate().enforcement().gap();
     if (!tree().aclPolicy().protectsAll()) {
-      return hasParentGap && isTopLevel() ? gap : Optional.empty();
+      return hasParentGap && isTopLevel() ? notEnforced : Optional.empty();
     }
     return subtree.gate().isClosed()
         ? Optional.empty()
-        : Optional.of(gap.orElse("they could lock out clients that the spec does not name"));
+        : Optional.of(
+            notEnforced.orElse("they could lock out clients that the spec does not name"));
   }
 }

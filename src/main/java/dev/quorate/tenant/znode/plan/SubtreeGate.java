@@ -10,11 +10,14 @@ import dev.quorate.tenant.acl.WalkStatus;
 import java.util.Optional;
 
 /**
- * Chooses the {@link SubtreeRule} that the members enforce for a path. The rule Everything is a
- * <em>gate</em>: the members deny each request in the subtree that the root's ACL does not allow.
- * Existing data is gated only after a walk has found no identities that the spec does not name,
- * because the gate would lock them out. Each choice is empty if the recorded rule stays.
+ * Chooses the {@link SubtreeRule} that the members enforce for a path. With Open, only the ACLs
+ * apply. Top also keeps clients from deleting a top-level root. Everything is a <em>gate</em>: the
+ * members deny each request in the subtree that the root's ACL does not allow. Existing data is
+ * gated only after a walk has found no identities that the spec does not name, because the gate
+ * would lock them out. Each choice is empty if the recorded rule stays.
  *
+ * @param enforcement whether the members check rules (active), and no request avoids that
+ *     (complete)
  * @param recorded the rules that the ensemble's data has now
  */
 public record SubtreeGate(AccessEnforcement enforcement, PathRules recorded, DesiredSubtree tree) {
@@ -32,6 +35,7 @@ public record SubtreeGate(AccessEnforcement enforcement, PathRules recorded, Des
    */
   public Optional<SubtreeRule> forValidSpec(WalkStatus walk, boolean isUnused, boolean isLifted) {
     if (!tree.ownership().hasUserOwner()) {
+      // Adopted data without an owner keeps its ACLs, and also its gate unless the spec lifts it.
       boolean keepsAcls = tree.ownership().owner().equals(SubtreeOwnership.OTHERS);
       return keepsAcls && recorded.isGated() && !isLifted
           ? Optional.empty()
@@ -71,6 +75,7 @@ public record SubtreeGate(AccessEnforcement enforcement, PathRules recorded, Des
         : Optional.empty();
   }
 
+  /** A nested resource that does not have its path yet may have clients that no walk reports. */
   private boolean hasOnlyKnownClients(WalkStatus walk) {
     return tree.neighbors().requestedPaths().isEmpty()
         && walk.currentResult()

@@ -20,10 +20,12 @@ import java.util.Optional;
 /**
  * Everything from which {@link ZnodePlanner} decides about one ZookeeperZnode.
  *
+ * @param competitors the resources with overlapping paths
+ * @param configMap the resource's ConfigMap, whose annotations store the state of the subtree
  * @param rememberedState the state of the path in memory, which may be that of a deleted resource
  * @param root the znode at the path
- * @param hasUnmanagedTop whether the resource is a tenant's, and the top znode of its path has data
- *     that the operator does not manage
+ * @param hasUnmanagedTop whether the resource is outside the ensemble's namespace, and the first
+ *     znode of its path has data that the operator does not manage
  */
 public record ZnodeFacts(
     ZookeeperZnode znode,
@@ -47,7 +49,7 @@ public record ZnodeFacts(
 
   /** Returns whether the resource already has its path, so that applications may be using it. */
   boolean isProvisioned() {
-    // A tenant can write both the ConfigMap and the status.
+    // The ConfigMap and the status can be forged, so they count only for a permitted path.
     return ZnodePath.isAllowed(znode, competitors.clusterNamespace())
         && !competitors.isOverridden()
         && (ZnodePath.wasProvisioned(znode) || storedState().isPresent());
@@ -68,8 +70,8 @@ public record ZnodeFacts(
   }
 
   /**
-   * Returns empty for a new subtree. Falls back to {@code spec.adopt}, because earlier releases did
-   * not save the origin.
+   * Returns who created the root znode; empty for a new subtree. Falls back to {@code spec.adopt},
+   * because earlier releases did not save the origin.
    */
   Optional<RootZnodeOrigin> rootOrigin() {
     var assumed = isAdopted() ? RootZnodeOrigin.FOUND : RootZnodeOrigin.MADE;

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  *   <li>The users that it names have been reconciled, and belong to the ensemble.
  *   <li>The znode at the path can be created or adopted.
  * </ol>
+ *
+ * <p>If a check fails for a resource that already has its path, the last valid spec is preserved.
  */
 public record ZnodePlanner(ZnodeFacts facts) {
 
@@ -108,8 +110,9 @@ public record ZnodePlanner(ZnodeFacts facts) {
   }
 
   /**
-   * A new name may be misspelled, and applying the spec would lock out the intended user. But a
-   * user with a grant must not be able to suspend the spec by deleting itself.
+   * Returns whether the spec is rejected while this user is missing. A new name may be misspelled,
+   * and applying the spec would lock out the intended user. But a user with a grant must not be
+   * able to suspend the spec by deleting itself.
    */
   private boolean isRequired(ResourceID user) {
     return isOwner(user) || !wasGranted(user);
@@ -176,28 +179,36 @@ public record ZnodePlanner(ZnodeFacts facts) {
                     .formatted(path)));
   }
 
+  /**
+   * Decides whether the root znode is created, kept, taken over or adopted.
+   *
+   * @param lostUser reports a user that has disappeared since its grant
+   */
   private ZnodePlan planRoot(DesiredSubtree tree, Optional<ConditionValue> lostUser) {
     var users = facts.identities(tree.aclPolicy());
-    var known = facts.rootOrigin();
+    var provisionedOrigin = facts.rootOrigin();
     if (facts.root().isEmpty()) {
+      // A resource that only sets the quota of a namespace creates that namespace's top znode.
       return facts.competitors().isQuotaOfTenant(facts.ensemble().ensemble())
           ? new ZnodePlan.Apply(
               tree,
               users,
               RootStep.CREATE_FOR_TENANT,
-              known.orElse(RootZnodeOrigin.FOUND),
+              provisionedOrigin.orElse(RootZnodeOrigin.FOUND),
               lostUser)
           : new ZnodePlan.Apply(tree, users, RootStep.CREATE, RootZnodeOrigin.MADE, lostUser);
     }
-    if (known.isPresent()) {
-      return new ZnodePlan.Apply(tree, users, RootStep.KEEP, known.get(), lostUser);
+    if (provisionedOrigin.isPresent()) {
+      return new ZnodePlan.Apply(tree, users, RootStep.KEEP, provisionedOrigin.get(), lostUser);
     }
     var root = facts.root().get();
     if (root.isEmpty()) {
+      // A znode that has never had data or children is recreated, so the operator is its creator.
       var origin = root.unused() ? RootZnodeOrigin.MADE : RootZnodeOrigin.FOUND;
       return new ZnodePlan.Apply(tree, users, RootStep.TAKE_OVER, origin, lostUser);
     }
-    // A deleted resource may have left the subtree to the same owner.
+    // Existing data requires spec.adopt, unless it is below the top znode of the resource's own
+    // namespace, or a deleted resource has left it to the same owner.
     if (!tree.isCrossNamespace()
         && !tree.adopt()
         && !ownersOf(root, users).contains(tree.ownership().owner())) {
@@ -212,7 +223,10 @@ public record ZnodePlanner(ZnodeFacts facts) {
     return new ZnodePlan.Apply(adopted, users, RootStep.KEEP, RootZnodeOrigin.FOUND, lostUser);
   }
 
-  /** Determines the ownership of a subtree that existed before its resource. */
+  /**
+   * Determines the ownership of a subtree that existed before its resource. If a new owner gets it
+   * without {@code spec.adopt}, the root's existing entries expire after a grace period.
+   */
   private SubtreeOwnership ownershipOfExisting(
       ZnodeWithAcl root, DesiredSubtree tree, UserIdentities users) {
     var desired = tree.ownership();

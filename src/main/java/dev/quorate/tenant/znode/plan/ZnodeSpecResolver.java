@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 
 /**
  * Converts the spec of a ZookeeperZnode and its saved state to the desired subtree. The saved state
- * shows which grants and owners an earlier spec had, so that their access can be ended.
+ * shows which grants and owners an earlier spec had, so that their access can be ended. The
+ * annotation {@code revoke-users} names further users to remove, which are called
+ * <em>dismissed</em>.
  */
 final class ZnodeSpecResolver {
 
@@ -56,15 +58,14 @@ final class ZnodeSpecResolver {
     revoked.addAll(UserReferences.dismissed(znode));
     revoked.removeAll(access.keySet());
     owner.ifPresent(revoked::remove);
-    // A previous owner that was listed in spec.access and then removed loses its access
-    // immediately.
-    var dismissed = new TreeSet<>(revoked);
-    dismissed.retainAll(savedState.ownership().previousOwners().keySet());
+    // A previous owner that is dismissed or removed from spec.access gets no grace period.
+    var revokedOwners = new TreeSet<>(revoked);
+    revokedOwners.retainAll(savedState.ownership().previousOwners().keySet());
     var subtreeOwnership =
         savedState
             .ownership()
             .withOwner(owner.orElseGet(this::ownerPlaceholder), now)
-            .withExpired(dismissed, now);
+            .withExpired(revokedOwners, now);
     boolean protectsAll =
         savedState.protection().next(spec.protect(), subtreeOwnership, now)
             == ProtectionState.EVERYTHING;
@@ -73,12 +74,12 @@ final class ZnodeSpecResolver {
                 subtreeOwnership.owner(),
                 access,
                 revoked,
-                Collections.emptySortedSet(),
-                Collections.emptySortedSet(),
+                /* previousOwners= */ Collections.emptySortedSet(),
+                /* expiredOwners= */ Collections.emptySortedSet(),
                 protectsAll,
                 new AclPolicy.OtherUsers(
-                    protectsAll,
-                    Set.of(),
+                    /* areRemoved= */ protectsAll,
+                    /* exempt= */ Set.of(),
                     formerUsers(revoked),
                     grantedBelow(access.keySet(), revoked, protectsAll)))
             .withOwnership(subtreeOwnership, now);
@@ -104,7 +105,8 @@ final class ZnodeSpecResolver {
 
   /**
    * Returns the names and SASL logins by which the ACL entries of deleted users are recognized. It
-   * records chosen SASL logins in advance, because a user may be deleted while it has a grant.
+   * records the logins from {@code spec.login} in advance, because a user may be deleted while it
+   * has a grant.
    */
   private Set<String> formerUsers(Set<String> revoked) {
     var records =
@@ -115,6 +117,7 @@ final class ZnodeSpecResolver {
                     .filter(UserIdentity::isSasl)
                     .filter(login -> !login.equals(UserIdentity.saslLogin(user.name())))
                     .map(login -> AclPolicy.OtherUsers.loginRecord(user.name(), login)));
+    // Adopted data may have the entries of any user.
     boolean isNewAdoption = !facts.isProvisioned() && facts.isAdopted();
     return Stream.of(
             Stream.of(AclPolicy.OtherUsers.ANY_USER).filter(_ -> isNewAdoption),
@@ -159,7 +162,8 @@ final class ZnodeSpecResolver {
     boolean removesOthers =
         (requested == null ? wasProtected : requested == ZnodeProtection.EVERYTHING)
             && UserReferences.owner(znode).isPresent();
-    // The members cannot gate a guarded root, so the scan has to close its znodes.
+    // If a resource with priority manages a child of the root, the members cannot protect the
+    // subtree, so the walk has to remove world:anyone from its ACLs.
     boolean closesZnodes =
         wasProtected
             && savedState.ownership().hasUserOwner()
@@ -168,10 +172,10 @@ final class ZnodeSpecResolver {
     UserReferences.all(znode).forEach(user -> exempt.add(UserIdentity.nameOf(user)));
     var otherUsers =
         new AclPolicy.OtherUsers(
-            removesOthers && competitors.findPathConflict(true).isEmpty(),
+            removesOthers && competitors.findPathConflict(/* isProvisioned= */ true).isEmpty(),
             exempt,
             savedState.formerUsers(),
-            Set.of());
+            /* grantedBelow= */ Set.of());
     return toDesiredSubtree(
         savedState.ownership(),
         AclPolicy.preserving(savedState.ownership(), otherUsers, closesZnodes, facts.now()),
@@ -180,7 +184,8 @@ final class ZnodeSpecResolver {
 
   private DesiredSubtree toDesiredSubtree(
       SubtreeOwnership subtreeOwnership, AclPolicy policy, DesiredQuota quota) {
-    var topology = facts.ensemble().topology();
+    // The history changes with a restore, which causes a new walk.
+    var data = facts.ensemble().topology().data();
     return new DesiredSubtree(
         ZnodePath.of(znode),
         subtreeOwnership,
@@ -189,8 +194,7 @@ final class ZnodeSpecResolver {
         facts.isAdopted(),
         competitors.isTenant(znode),
         competitors.neighbors(),
-        topology.data().history().orElse("")
-            + (topology.data().restoring() ? " is being restored" : ""));
+        data.history().orElse("") + (data.restoring() ? " is being restored" : ""));
   }
 
   private SortedMap<String, Set<Permission>> permissionsByUser() {

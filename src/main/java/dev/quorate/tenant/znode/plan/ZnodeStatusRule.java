@@ -57,7 +57,7 @@ public record ZnodeStatusRule(ZnodeFacts facts) {
     return new ZnodeReport(
         plan.lostUser().or(subtree::quotaProblem).orElseGet(() -> readyCondition(plan)),
         protection.map(condition -> withRemainingAccess(condition, plan.users(), walk)),
-        true,
+        /* isProvisioned= */ true,
         untilNextWalk(walk, checksRoot ? ROOT_CHECK_INTERVAL : ResourceRequeueDelays.STEADY_STATE),
         ungranted(tree, atRoot, walk));
   }
@@ -68,7 +68,7 @@ public record ZnodeStatusRule(ZnodeFacts facts) {
     return new ZnodeReport(
         plan.cause(),
         Optional.of(withRemainingAccess(protection, plan.users(), walk)),
-        true,
+        /* isProvisioned= */ true,
         untilNextWalk(walk, ResourceRequeueDelays.forCondition(plan.cause())),
         ungranted(plan.tree(), UngrantedEntries.NONE, walk));
   }
