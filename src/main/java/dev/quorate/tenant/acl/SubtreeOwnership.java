@@ -49,7 +49,11 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
     return isUser(owner);
   }
 
-  /** Returns a copy with a new owner. Identities in adopted ACLs are not scheduled for removal. */
+  /**
+   * Returns a copy with a new owner. The grace period restarts for all previous owners that are
+   * still in the ACLs, because their applications now have to switch to this owner. Identities in
+   * adopted ACLs are not scheduled for removal.
+   */
   public SubtreeOwnership withOwner(String next, Instant now) {
     if (owner.equals(next)) {
       return this;
@@ -85,7 +89,7 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
 
   /**
    * Returns the previous owners that still have permissions. None expires while no user owns the
-   * subtree.
+   * subtree, because no owner could take over their znodes.
    */
   SortedSet<String> unexpiredPreviousOwners(Instant now) {
     return previousOwners.entrySet().stream()

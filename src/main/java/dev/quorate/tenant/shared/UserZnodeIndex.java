@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /**
  * The in-memory state that the ZookeeperUser and ZookeeperZnode controllers share: the logins (ACL
  * identities) of each user, and the users in the ACLs of each subtree. When one controller changes
- * an entry, the index requeues the affected resources of the other.
+ * an entry, the index requeues the affected resources of the other. It also remembers deleted
+ * resources for an hour, so that one that is only recreated keeps its state and its ACL entries.
  */
 public final class UserZnodeIndex {
 
@@ -136,13 +137,15 @@ public final class UserZnodeIndex {
 
   /** Returns whether the user has been missing for so long that it is not just being recreated. */
   public boolean isPermanentlyDeleted(String name, Instant now) {
-    if (!name.contains(".") || !resources.isDeleted(UserIdentity.toResourceId(name))) {
+    boolean hasNamespace = name.contains(".");
+    if (!hasNamespace || !resources.isDeleted(UserIdentity.toResourceId(name))) {
       missingSince.remove(name);
       return false;
     }
     return missingSince.computeIfAbsent(name, _ -> now).plus(RECREATION_GRACE_PERIOD).isBefore(now);
   }
 
+  /** Returns {@link SubtreeEntry#NONE} for a resource that was rejected or not reconciled yet. */
   public SubtreeEntry subtreeOf(ZookeeperZnode znode) {
     return subtrees.getOrDefault(ResourceID.fromResource(znode), SubtreeEntry.NONE);
   }
@@ -182,6 +185,7 @@ public final class UserZnodeIndex {
 
   /** Removes a ZookeeperZnode whose data was erased, so that no other one inherits its users. */
   public void removeErasedZnode(ZookeeperZnode znode) {
+    // A release at that time has long expired.
     removeZnode(ResourceID.fromResource(znode), Instant.EPOCH);
   }
 

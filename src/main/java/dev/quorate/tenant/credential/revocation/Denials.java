@@ -23,7 +23,12 @@ public record Denials(Set<String> fingerprints, Revocations applied) {
     return entry.deniedFingerprints().allMatch(fingerprints::contains);
   }
 
-  /** Returns whether the members deny a login that the record has lost, and not just readmitted. */
+  /**
+   * Returns whether the members deny a login whose revocation the record has lost, for example with
+   * a deleted Secret. Only the operator writes denials, and only from the record, so a denial that
+   * {@code applied} did not ask for comes from a lost entry. It no longer counts once {@code
+   * current} has a newer readmission, which makes the login usable again.
+   */
   public boolean deniesUnrecorded(String login, Revocations current) {
     var fingerprint = Revocation.fingerprint(login);
     if (!fingerprints.contains(fingerprint)) {

@@ -34,6 +34,7 @@ public final class UserConnectionDetails {
         UserIdentity.isSasl(login)
             ? ConnectionDetails.withSaslLogin(entries, ensemble.ensemble().auth())
             : entries;
+    // The Service Binding specification defines these four keys.
     details.put("type", "zookeeper");
     details.put("provider", Labels.MANAGER);
     details.put("host", details.get("ZOOKEEPER_HOST"));
@@ -42,8 +43,10 @@ public final class UserConnectionDetails {
   }
 
   /**
-   * A Sasl user has a certificate as soon as members accept one, and keeps the keys with the prefix
-   * {@code tls.} when TLS becomes required. Its applications can then switch in advance.
+   * Returns the TLS settings for a certificate, and those without a client certificate for a
+   * password. A Sasl user gets the ensemble's general settings until a certificate is required, and
+   * then the TLS settings. It keeps their copies with the prefix {@code tls.}, to which its
+   * applications could switch in advance.
    */
   private static SortedMap<String, String> connectionEntries(
       String login, CachedEnsemble cached, String chroot) {

@@ -104,9 +104,10 @@ final class ZnodeSpecResolver {
   }
 
   /**
-   * Returns the names and SASL logins by which the ACL entries of deleted users are recognized. It
-   * records the logins from {@code spec.login} in advance, because a user may be deleted while it
-   * has a grant.
+   * Returns the texts by which ACL entries of users are recognized after their grant has ended:
+   * their names, abbreviated names and SASL logins, and the texts that are already saved. A chosen
+   * SASL login of a current user is linked to its name in advance, because that user may be
+   * deleted. A new adoption adds the wildcard for all users.
    */
   private Set<String> formerUsers(Set<String> revoked) {
     var records =
