@@ -18,18 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class NamespaceBoundaryTest extends UserZnodeTestBase {
 
-  @Test
-  void userThatNeverHadCredentialsCanBeDeletedAfterItsNamespaceWasRemoved() {
-    fixture.user("bi", "blocked", "Sasl");
-    fixture.await(() -> assertThat(fixture.userReadyText("bi", "blocked")).contains("InvalidSpec"));
-    fixture.admitOnly("shop");
-    try {
-      delete(fixture.user("bi", "blocked"));
-    } finally {
-      fixture.admitOnly("*");
-    }
-  }
-
   private static final String DENIED = "False NamespaceNotAdmitted ";
 
   @BeforeEach
@@ -207,5 +195,17 @@ class NamespaceBoundaryTest extends UserZnodeTestBase {
 
     fixture.await(
         () -> assertThat(fixture.secret("shop", "rotated").getData()).doesNotContainValue(before));
+  }
+
+  @Test
+  void userThatNeverHadCredentialsCanBeDeletedAfterItsNamespaceWasRemoved() {
+    fixture.admitOnly("shop", "bi");
+    fixture.user("bi", "blocked", "Sasl");
+    fixture.await(() -> assertThat(fixture.userReadyText("bi", "blocked")).contains("InvalidSpec"));
+    fixture.admitOnly("shop");
+
+    fixture.client().resource(fixture.user("bi", "blocked")).delete();
+
+    fixture.await(() -> assertThat(fixture.user("bi", "blocked")).isNull());
   }
 }
