@@ -134,6 +134,7 @@ class DeniedLoginsTest {
   void deletedUserIsDeniedEvenIfItsReferenceIsBlank() {
     var login = create("shop", "app", "Password");
     fixture.applyUserOf("' '", "shop", "app", "Password");
+    awaitUser("shop", "app", "spec.clusterRef.name: is required");
 
     deleteUser("shop", "app");
 

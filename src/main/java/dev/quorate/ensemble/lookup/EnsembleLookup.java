@@ -86,7 +86,7 @@ public record EnsembleLookup(
    * access rules.
    */
   public Result find(HasMetadata resource, ClusterReferenceSpec reference) {
-    if (reference == null || reference.name() == null) {
+    if (nameOf(reference).isEmpty()) {
       return new Result.NotReady(
           ConditionValue.invalidSpec(
               "spec.clusterRef.name: is required; set it to the name of a ZookeeperCluster"));
