@@ -140,7 +140,7 @@ public record LoginHistory(
     var changedAt = Collections.min(List.of(parseChangedAt(annotations), now));
     var previous =
         new TreeMap<>(GracePeriod.parse(annotations.getOrDefault(Labels.FORMER_LOGINS, "")));
-    // Earlier releases stored one previous password in an annotation of its own.
+    // Earlier releases stored one previous password in a separate annotation.
     Optional.ofNullable(annotations.get(Labels.FORMER_DIGEST))
         .filter(digest -> !digest.isEmpty())
         .ifPresent(digest -> previous.put("digest:" + digest, changedAt.plus(GracePeriod.LENGTH)));

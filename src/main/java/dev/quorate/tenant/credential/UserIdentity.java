@@ -83,7 +83,7 @@ public record UserIdentity(
     return equals(revoked(name));
   }
 
-  /** Returns the logins that a revocation ends for good. A SASL name can be used again. */
+  /** Returns the logins that are revoked permanently. A SASL name can be used again. */
   public List<String> revocableLogins() {
     return isRevoked() ? List.of() : logins.stream().filter(login -> !isSasl(login)).toList();
   }

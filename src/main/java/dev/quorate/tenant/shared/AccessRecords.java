@@ -22,7 +22,7 @@ import java.util.TreeMap;
 /**
  * Reads and writes the access records below {@code /zookeeper/quorate/access}, which the members
  * check in addition to the ACLs. Each record is a znode, so that a member finds it with one lookup
- * and keeps no state of its own.
+ * and needs no other state.
  *
  * <ul>
  *   <li>{@code subtrees/<path>} has the {@link SubtreeRule} of that path as its data. A znode with

@@ -81,7 +81,7 @@ public final class SessionPool implements AutoCloseable {
   }
 
   private TreeSession lend(CachedEnsemble ensemble, boolean isShared) {
-    // A borrower with an older state of the ensemble would need a session of its own.
+    // A borrower with an older state of the ensemble would need a separate session.
     var current = ensembles.find(ensemble.id()).orElse(ensemble);
     findOutdated(current).forEach(this::stopLending);
     var lease = take(current, isShared);
